@@ -46,7 +46,7 @@ final class TestNode implements AutoCloseable {
 
     @Override
     public void close() {
-        hosted.stop();
+        hosted.close();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
         } catch (IOException e) {

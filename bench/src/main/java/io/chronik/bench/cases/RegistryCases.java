@@ -4,10 +4,7 @@ import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.RegistryCalls;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.chronik.server.net.transport.ReservedPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,19 +33,13 @@ public final class RegistryCases {
 
     private static Case.LifecycleRun onNode(BiFunction<BrokerProcess, RegistryCalls, Measured> run) {
         return (Recipe recipe, Path work) -> {
-            String address = "127.0.0.1:" + freePort();
-            try (BrokerProcess broker =
-                    BrokerProcess.start(recipe.with(Map.of("chronik.registry.listener", address)), work)) {
-                return run.apply(broker, new RegistryCalls(address));
+            try (ReservedPort port = ReservedPort.onLoopback()) {
+                String address = "127.0.0.1:" + port.handOver().getPort();
+                try (BrokerProcess broker =
+                        BrokerProcess.start(recipe.with(Map.of("chronik.registry.listener", address)), work)) {
+                    return run.apply(broker, new RegistryCalls(address));
+                }
             }
         };
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

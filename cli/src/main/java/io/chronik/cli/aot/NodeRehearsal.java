@@ -8,10 +8,9 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.logging.JavaLogging;
+import io.chronik.server.net.transport.ReservedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,10 +113,11 @@ final class NodeRehearsal {
     /// A failure here is not fatal: it only leaves some classes out of the cache.
     private void trainCluster() {
         Queue<Node> nodes = new ConcurrentLinkedQueue<>();
+        List<ReservedPort> ports = new ArrayList<>();
         try {
-            List<Integer> ports = freePorts();
+            while (ports.size() < NODES) ports.add(ReservedPort.onLoopback());
             String initialVoters = IntStream.rangeClosed(1, NODES)
-                    .mapToObj(id -> id + "@127.0.0.1:" + ports.get(id - 1))
+                    .mapToObj(id -> id + "@127.0.0.1:" + ports.get(id - 1).port())
                     .collect(Collectors.joining(","));
             CompletableFuture<?>[] starting = IntStream.rangeClosed(1, NODES)
                     .mapToObj(id -> inThread(() -> nodes.add(start(id, initialVoters, ports.get(id - 1)))))
@@ -144,14 +144,15 @@ final class NodeRehearsal {
                         return failure;
                     })
                     .join();
+            ports.forEach(ReservedPort::close);
         }
     }
 
-    private Node start(int id, String initialVoters, int internalPort) {
+    private Node start(int id, String initialVoters, ReservedPort internalPort) {
         NodeConfig config = config(new StartFlags(
                 directory.resolve("node-" + id),
                 ANY_PORT,
-                "127.0.0.1:" + internalPort,
+                "127.0.0.1:" + internalPort.handOver().getPort(),
                 ANY_PORT,
                 null,
                 id,
@@ -167,17 +168,6 @@ final class NodeRehearsal {
     private static CompletableFuture<Void> inThread(Runnable task) {
         return CompletableFuture.runAsync(
                 task, asynchronous -> Thread.ofPlatform().start(asynchronous));
-    }
-
-    /// Another process may take a port before the node binds it. The cluster run then fails.
-    private static List<Integer> freePorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < NODES; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) socket.close();
-        }
     }
 
     private static String bootstrap(Node node) {

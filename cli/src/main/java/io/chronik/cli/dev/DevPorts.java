@@ -15,7 +15,7 @@ record DevPorts(int kafka, int internal, int http) {
     static final int STEP = 100;
 
     /// Below the ephemeral port range, so that no outgoing connection takes one of them.
-    private static final int FIRST = 21_000;
+    private static final int FIRST = 28_000;
 
     private static final int LAST = 32_000;
     private static final int ATTEMPTS = 1_000;

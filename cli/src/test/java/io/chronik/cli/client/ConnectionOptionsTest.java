@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.Failure;
+import io.chronik.server.net.transport.ReservedPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -131,20 +132,15 @@ class ConnectionOptionsTest {
 
     @Test
     void oneNodeThatListensIsEnoughAndOthersAreNamed() throws IOException {
-        String refusing = "127.0.0.1:" + freePort();
-        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ReservedPort notListening = ReservedPort.onLoopback();
+                ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String refusing = "127.0.0.1:" + notListening.handOver().getPort();
             String both = refusing + ", 127.0.0.1:" + node.getLocalPort();
             assertThat(connection("-b", both).clientProperties())
                     .containsEntry("bootstrap.servers", both.replace(" ", ""));
-        }
-        assertThatThrownBy(() -> connection("-b", refusing).clientProperties())
-                .isInstanceOf(Failure.class)
-                .hasMessageStartingWith("cannot connect to " + refusing + ": connection refused; start a node");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
+            assertThatThrownBy(() -> connection("-b", refusing).clientProperties())
+                    .isInstanceOf(Failure.class)
+                    .hasMessageStartingWith("cannot connect to " + refusing + ": connection refused; start a node");
         }
     }
 

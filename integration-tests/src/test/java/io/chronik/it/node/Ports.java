@@ -10,10 +10,11 @@ import java.util.concurrent.ThreadLocalRandom;
 /// Free TCP ports on loopback for processes that this test starts.
 public final class Ports {
     /// Below Linux's range for outgoing connections (32768-60999): a client that reconnects while its node is down
-    /// could otherwise be given the node's own port as its local one.
+    /// could otherwise be given the node's own port as its local one. Also below the range of
+    /// `chronik dev cluster --any-port`, which some tests run while the nodes of others are down.
     private static final int FIRST = 21_600;
 
-    private static final int LAST = 32_700;
+    private static final int LAST = 28_000;
 
     /// Never given to anyone: the nodes of released data know each other at ports that start here, 10 apart.
     public static final int RESERVED = 21_500;

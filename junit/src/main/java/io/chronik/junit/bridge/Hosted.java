@@ -14,6 +14,9 @@ public interface Hosted {
 
     void stop();
 
+    /// Stops the node for good, and releases its port.
+    void close();
+
     /// Removes what earlier tests left behind, and provides these topics, empty.
     void clean(List<DeclaredTopic> topics);
 

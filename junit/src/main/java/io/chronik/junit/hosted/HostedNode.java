@@ -11,6 +11,7 @@ import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.feature.Features;
 import io.chronik.server.logging.Logging;
+import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.server.startup.StartFailure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,11 @@ public final class HostedNode implements Hosted {
     private final FaultInjector faults = new FaultInjector();
     private volatile @Nullable Throwable fatal;
     private @Nullable Running running;
-    private int port;
+
+    /// Kept while the node is stopped, so that it can restart on the same port. Only Linux allows that.
+    private final ReservedPort reserved = ReservedPort.onLoopback();
+
+    private int port = ReservedPort.ALLOWS_LISTENER ? reserved.port() : 0;
 
     private record Running(Node node, Admin admin) {}
 
@@ -76,6 +81,13 @@ public final class HostedNode implements Hosted {
         running.admin.close();
         running.node.close();
         running = null;
+    }
+
+    @Override
+    public synchronized void close() {
+        try (reserved) {
+            stop();
+        }
     }
 
     @Override

@@ -22,9 +22,7 @@ import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.net.RequestHandler;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.chronik.server.net.TestPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +48,8 @@ final class LinkedNodes implements AutoCloseable {
     private final Map<Integer, Lazy<MirrorFetchers>> fetchers = new ConcurrentHashMap<>();
     private final Node source;
 
-    LinkedNodes(Path directory) throws IOException {
-        List<Integer> ports = List.of(freePort(), freePort());
+    LinkedNodes(Path directory) {
+        List<Integer> ports = TestPorts.reserve(2);
         String quorum = "controller.quorum.bootstrap.servers=127.0.0.1:" + ports.getFirst();
         List<CompletableFuture<Node>> starting = new ArrayList<>();
         for (int id = 1; id <= 2; id++) {
@@ -114,12 +112,6 @@ final class LinkedNodes implements AutoCloseable {
     void setState(Uuid topicId, MirrorState state) {
         commit(image -> List.of(new LinkCommand.SetMirror(
                 image.links().mirror(topicId).orElseThrow().with(state))));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String address(Node node) {

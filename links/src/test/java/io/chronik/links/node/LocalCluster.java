@@ -10,10 +10,7 @@ import io.chronik.server.Node;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.chronik.server.net.TestPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +44,7 @@ final class LocalCluster implements AutoCloseable {
     final LinkClient links;
 
     LocalCluster(Path directory, int size, String... more) {
-        List<Integer> ports = freePorts(size);
+        List<Integer> ports = TestPorts.reserve(size);
         String voters = IntStream.range(0, size)
                 .mapToObj(i -> (i + 1) + "@127.0.0.1:" + ports.get(i))
                 .collect(Collectors.joining(","));
@@ -56,8 +53,8 @@ final class LocalCluster implements AutoCloseable {
             List<String> settings = new ArrayList<>(List.of(
                     "node.id=" + (i + 1),
                     "log.dirs=" + directory.resolve("node-" + i),
-                    "listeners=PLAINTEXT://127.0.0.1:0",
-                    "chronik.internal.listener=127.0.0.1:" + (size == 1 ? 0 : ports.get(i)),
+                    "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
+                    "chronik.internal.listener=127.0.0.1:" + ports.get(i),
                     "chronik.http.listener=off",
                     "chronik.sentinel.enable=false",
                     "chronik.link.sync.interval.ms=20",
@@ -152,18 +149,6 @@ final class LocalCluster implements AutoCloseable {
     OffsetAndMetadata committed(String group, String topic) {
         return AdminResults.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                 .get(new TopicPartition(topic, 0));
-    }
-
-    private static List<Integer> freePorts(int count) {
-        try {
-            List<ServerSocket> held = new ArrayList<>();
-            for (int i = 0; i < count; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            List<Integer> ports = held.stream().map(ServerSocket::getLocalPort).toList();
-            for (ServerSocket socket : held) socket.close();
-            return ports;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

@@ -10,10 +10,10 @@ import io.chronik.server.Node;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.net.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class MovedClusterTest {
     @Test
     void aRestoredClusterServesAndNeverConnectsToAnOldAddress() throws Exception {
         // Given
-        List<Integer> ports = freePorts(6);
+        List<Integer> ports = TestPorts.reserve(6);
         List<Integer> old = ports.subList(0, 3);
         List<Integer> moved = ports.subList(3, 6);
         start(old, 1, 2, 3);
@@ -89,7 +89,7 @@ class MovedClusterTest {
     @Test
     void aNodeThatStaysElectsAControllerWithOneThatHasTakenAThirdNodesAddress() throws Exception {
         // Given
-        List<Integer> old = freePorts(3);
+        List<Integer> old = TestPorts.reserve(3);
         start(old, 1, 2, 3);
         stop();
 
@@ -121,7 +121,7 @@ class MovedClusterTest {
         List<String> settings = List.of(
                 "node.id=" + id,
                 "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:0",
+                "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
                 "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
                 "chronik.http.listener=off",
                 "chronik.sentinel.enable=false",
@@ -169,13 +169,5 @@ class MovedClusterTest {
         ServerSocketChannel listener = ServerSocketChannel.open();
         var _ = listener.configureBlocking(false);
         return listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < count; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        List<Integer> ports = held.stream().map(ServerSocket::getLocalPort).toList();
-        for (ServerSocket socket : held) socket.close();
-        return ports;
     }
 }

@@ -8,9 +8,8 @@ import io.chronik.server.Node;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.net.TestPorts;
 import io.chronik.server.tls.TestCa;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,13 +62,8 @@ class SecuringTest {
         assertThat(fatal).isEmpty();
     }
 
-    private List<NodeConfig> configs(int count, String... more) throws Exception {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < count; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        for (ServerSocket socket : held) {
-            ports.add(socket.getLocalPort());
-            socket.close();
-        }
+    private List<NodeConfig> configs(int count, String... more) {
+        ports.addAll(TestPorts.reserve(count));
         String founders = IntStream.rangeClosed(1, count)
                 .mapToObj(node -> node + "@127.0.0.1:" + ports.get(node - 1))
                 .collect(Collectors.joining(","));
@@ -82,7 +76,7 @@ class SecuringTest {
                                                 Stream.of(
                                                         "node.id=" + id,
                                                         "log.dirs=" + directory.resolve("node-" + id),
-                                                        "listeners=PLAINTEXT://127.0.0.1:0",
+                                                        "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
                                                         "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
                                                         "chronik.http.listener=off",
                                                         "chronik.sentinel.enable=false",

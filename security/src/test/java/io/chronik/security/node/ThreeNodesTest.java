@@ -8,8 +8,7 @@ import io.chronik.server.Node;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.chronik.server.net.TestPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -59,16 +58,6 @@ class ThreeNodesTest {
         assertThat(fatal).isEmpty();
     }
 
-    private static List<Integer> freePorts(int count) throws Exception {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) socket.close();
-        }
-    }
-
     private NodeConfig config(int id, List<Integer> internalPorts) {
         return config(id, internalPorts, "off");
     }
@@ -84,7 +73,7 @@ class ThreeNodesTest {
         List<String> settings = List.of(
                 "node.id=" + id,
                 "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:0",
+                "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
                 "chronik.internal.listener=127.0.0.1:" + internalPort,
                 "chronik.http.listener=" + http,
                 "chronik.sentinel.enable=false", // The process is the tests', not a node's.
@@ -123,7 +112,7 @@ class ThreeNodesTest {
 
     @Test
     void aNodeThatStopsHandsOverFirstAndOneThatComesBackIsInSyncAgain() throws Exception {
-        List<Integer> ports = freePorts(3);
+        List<Integer> ports = TestPorts.reserve(3);
         List<NodeConfig> configs = List.of(config(1, ports), config(2, ports), config(3, ports));
         start(configs);
         try (Admin admin = admin(nodes.get(0))) {
@@ -153,7 +142,7 @@ class ThreeNodesTest {
     @Test
     void newNodesThatListEachOtherFormOneClusterAndALaterOneJoinsIt() throws Exception {
         // Given
-        List<Integer> ports = freePorts(4);
+        List<Integer> ports = TestPorts.reserve(4);
         String servers =
                 ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         List<NodeConfig> configs = IntStream.rangeClosed(1, 4)
@@ -173,7 +162,7 @@ class ThreeNodesTest {
 
     @Test
     void eachNodesOwnSettingsChangeWhoeverControls() throws Exception {
-        List<Integer> ports = freePorts(3);
+        List<Integer> ports = TestPorts.reserve(3);
         start(List.of(config(1, ports), config(2, ports), config(3, ports)));
         try (Admin admin = admin(nodes.get(0))) {
             Awaitility.await()
@@ -230,7 +219,7 @@ class ThreeNodesTest {
 
     @Test
     void theyFormAClusterAndWhatOneIsAskedAllKnow() throws Exception {
-        List<Integer> free = freePorts(4);
+        List<Integer> free = TestPorts.reserve(4);
         List<Integer> ports = free.subList(0, 3);
         String http = "127.0.0.1:" + free.get(3);
         // Given one that waits for the others, and says so

@@ -6,7 +6,7 @@ import io.chronik.base.Lane;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.BoundPort;
 import io.chronik.server.net.transport.EventLoops;
-import java.net.InetSocketAddress;
+import io.chronik.server.net.transport.ReservedPort;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,22 +20,22 @@ public final class ClientPorts implements AutoCloseable {
     static final long MAX_EARLY_MS = 3_000;
 
     private final EventLoops loops;
-    private final Map<String, InetSocketAddress> addresses;
+    private final Map<String, ReservedPort> reserved;
 
     /// The ports that were bound early, and have not been taken. Guarded by this, like the next field.
     private final Map<String, BoundPort> early = new HashMap<>();
 
     private boolean expired;
 
-    /// `addresses` are by listener name.
-    public ClientPorts(EventLoops loops, Map<String, InetSocketAddress> addresses) {
+    /// `reserved` is by listener name.
+    public ClientPorts(EventLoops loops, Map<String, ReservedPort> reserved) {
         this.loops = loops;
-        this.addresses = addresses;
+        this.reserved = reserved;
     }
 
     /// Binds all ports now, and closes those again that are not taken within [#MAX_EARLY_MS].
     public void bindEarly(Lane timers) throws BindFailure {
-        for (String listener : addresses.keySet()) keep(listener, bind(listener));
+        for (String listener : reserved.keySet()) keep(listener, bind(listener));
         timers.after(MAX_EARLY_MS, this::close);
     }
 
@@ -55,7 +55,8 @@ public final class ClientPorts implements AutoCloseable {
     }
 
     private BoundPort bind(String listener) throws BindFailure {
-        return BoundPort.bind(loops, listener, requireNonNull(addresses.get(listener)));
+        return BoundPort.bind(
+                loops, listener, requireNonNull(reserved.get(listener)).handOver());
     }
 
     /// Closes the ports that have not been taken. Does not block.

@@ -3,11 +3,11 @@ package io.chronik.server.startup;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.server.quorum.directory.NodeProperties;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -15,31 +15,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /// The checks that run before anything is opened, so that a start that cannot succeed changes nothing.
 public final class StartChecks {
     private StartChecks() {}
 
-    /// The ports of all client listeners, which are free now; port 0 becomes a free one.
-    public static Map<String, Integer> freePorts(NodeConfig config) {
-        Map<String, Integer> ports = new LinkedHashMap<>();
+    /// Checks that all listeners can bind their addresses, and returns the ports of the client listeners by name.
+    ///
+    /// Client listeners bind late, so a port that is chosen for port 0 stays reserved. It is passed to `toRelease`
+    /// at once, because a later check may fail. The other listeners bind port 0 themselves.
+    public static Map<String, ReservedPort> reservePorts(NodeConfig config, Consumer<ReservedPort> toRelease) {
+        Map<String, ReservedPort> ports = new LinkedHashMap<>();
         for (Listener listener : config.listeners().clients()) {
-            ports.put(listener.name(), freePort(listener.bind(), "listener " + listener.name()));
+            ReservedPort port = reserve(listener.bind(), "listener " + listener.name());
+            if (listener.bind().port() == 0) toRelease.accept(port);
+            else port.close();
+            ports.put(listener.name(), port);
         }
-        freePort(config.listeners().internal().bind(), "the internal listener");
-        config.listeners().httpAddress().ifPresent(http -> freePort(http, "the HTTP listener"));
+        reserve(config.listeners().internal().bind(), "the internal listener").close();
+        config.listeners()
+                .httpAddress()
+                .ifPresent(http -> reserve(http, "the HTTP listener").close());
         config.listeners()
                 .registryAddress()
-                .ifPresent(registry -> freePort(registry, "the schema registry's listener"));
+                .ifPresent(registry ->
+                        reserve(registry, "the schema registry's listener").close());
         return ports;
     }
 
-    private static int freePort(HostPort address, String who) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
+    private static ReservedPort reserve(HostPort address, String who) {
+        try {
             InetAddress host = address.host().isEmpty() ? null : InetAddress.getByName(address.host());
-            probe.bind(new InetSocketAddress(host, address.port()));
-            return probe.getLocalPort();
+            return ReservedPort.of(new InetSocketAddress(host, address.port()));
         } catch (IOException failure) {
             throw new StartFailure(
                     who + " cannot listen on " + address + " (" + failure.getMessage()

@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.HealthChecks;
@@ -8,11 +7,13 @@ import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.startup.IsrReadiness;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.startup.StartChecks;
 import io.chronik.server.tls.NodeTls;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -22,11 +23,11 @@ import org.slf4j.LoggerFactory;
 /// port. It writes nothing to disk, so a start that cannot succeed changes nothing.
 ///
 /// @param features those that are enabled
-/// @param ports the port of each client listener, by name; port 0 has been replaced by a free one
+/// @param reservedPorts the port of each client listener, by name; port 0 has been replaced by a free one
 public record ConfiguredNode(
         NodeContext context,
         Features features,
-        Map<String, Integer> ports,
+        Map<String, ReservedPort> reservedPorts,
         NodeTls tls,
         NodeHttp http,
         NodeMetricsSource metricsSource,
@@ -42,7 +43,7 @@ public record ConfiguredNode(
             Consumer<Throwable> onFatal)
             throws Exception {
         Features features = available.enabledBy(config.settings());
-        Map<String, Integer> ports = StartChecks.freePorts(config);
+        Map<String, ReservedPort> ports = StartChecks.reservePorts(config, lifecycle::onStop);
         StartChecks.dataDirectory(config);
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
 
@@ -67,7 +68,10 @@ public record ConfiguredNode(
         return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal);
     }
 
-    int port(Listener clientListener) {
-        return ports.getOrDefault(clientListener.name(), clientListener.bind().port());
+    /// The port number of each client listener, by name and in the configured order.
+    public Map<String, Integer> ports() {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        reservedPorts.forEach((listener, reserved) -> ports.put(listener, reserved.port()));
+        return ports;
     }
 }

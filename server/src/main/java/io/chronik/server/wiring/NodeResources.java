@@ -8,7 +8,6 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.WallClock;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
@@ -21,9 +20,6 @@ import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.startup.ClientPorts;
 import io.chronik.server.startup.StartChecks;
-import java.net.InetSocketAddress;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
@@ -101,17 +97,10 @@ public record NodeResources(
                 store,
                 new SystemClock(),
                 loops,
-                clientPorts(node, loops),
+                context.lifecycle().onStop(new ClientPorts(loops, node.reservedPorts())),
                 peers,
                 internal,
                 new CompletableFuture<>());
-    }
-
-    private static ClientPorts clientPorts(ConfiguredNode node, EventLoops loops) {
-        Map<String, InetSocketAddress> addresses = new HashMap<>();
-        for (Listener listener : node.context().config().listeners().clients())
-            addresses.put(listener.name(), ListenerAddresses.toBind(listener.bind(), node.port(listener)));
-        return node.context().lifecycle().onStop(new ClientPorts(loops, addresses));
     }
 
     private static LogStore openStore(ConfiguredNode node) throws Exception {

@@ -25,9 +25,7 @@ public final class StallProtection {
         NodeConfig config = resources.config();
         LoadAwareClock sessions = resources.peers().clocks().sessions();
         resources.metrics().timeoutFactor(sessions::factor);
-        List<Integer> clientPorts = config.listeners().clients().stream()
-                .map(resources.node()::port)
-                .toList();
+        List<Integer> clientPorts = List.copyOf(resources.node().ports().values());
         SentinelProcess sentinel = resources
                 .lifecycle()
                 .onStop(new SentinelProcess(

@@ -11,6 +11,7 @@ import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NetworkSettings;
+import io.chronik.server.net.TestPorts;
 import io.chronik.server.net.listener.KafkaListener;
 import io.chronik.server.net.listener.ListenerSecurity;
 import io.chronik.server.net.listener.SocketServer;
@@ -71,7 +72,10 @@ class PeerNetworkTest {
                 .add(ApiKeys.DESCRIBE_CLUSTER, handler::accept)
                 .build(new ApiVersionsHandler.Identity("cluster", node, () -> 0));
         KafkaListener listener = server.listen(
-                "CONTROLLER", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ListenerSecurity.NONE, apis);
+                "CONTROLLER",
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
+                ListenerSecurity.NONE,
+                apis);
         addresses.put(node, new HostPort("127.0.0.1", listener.address().getPort()));
         return server;
     }

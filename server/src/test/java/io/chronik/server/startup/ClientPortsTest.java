@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.net.transport.EventLoops;
+import io.chronik.server.net.transport.ReservedPort;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Map;
@@ -22,14 +21,13 @@ class ClientPortsTest {
 
     private final VirtualTime time = new VirtualTime();
     private final EventLoops loops = EventLoops.start(1);
-    private final InetSocketAddress address = freeAddress();
-    private final ClientPorts ports = new ClientPorts(loops, Map.of(LISTENER, address));
-
-    ClientPortsTest() throws IOException {}
+    private final ReservedPort reserved = ReservedPort.onLoopback();
+    private final ClientPorts ports = new ClientPorts(loops, Map.of(LISTENER, reserved));
 
     @AfterEach
     void stop() {
         loops.close();
+        reserved.close();
     }
 
     @Test
@@ -78,14 +76,8 @@ class ClientPortsTest {
     }
 
     private Socket connect() throws IOException {
-        Socket socket = new Socket(address.getAddress(), address.getPort());
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), reserved.port());
         socket.setSoTimeout(30_000);
         return socket;
-    }
-
-    private static InetSocketAddress freeAddress() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new InetSocketAddress(probe.getInetAddress(), probe.getLocalPort());
-        }
     }
 }

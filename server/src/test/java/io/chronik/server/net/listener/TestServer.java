@@ -7,6 +7,7 @@ import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.TestPorts;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.EventLoops;
 import java.io.IOException;
@@ -47,7 +48,8 @@ public final class TestServer implements AutoCloseable {
             throws BindFailure {
         this.loops = loops;
         network = new SocketServer(loops, settings, NetworkMeter.NONE);
-        listener = network.listen(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), security, handler);
+        listener = network.listen(
+                name, new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), security, handler);
     }
 
     public RawClient client() throws IOException {
