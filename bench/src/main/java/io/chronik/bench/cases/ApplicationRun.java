@@ -10,6 +10,9 @@ import io.chronik.bench.load.app.Backlog;
 import io.chronik.bench.load.app.WarmUpLimits;
 import io.chronik.bench.load.app.Workload;
 import io.chronik.bench.machine.DeviceFigures;
+import io.chronik.bench.probe.DiskProbe;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /// One run of an `app-*` load on a new topic, which is deleted afterwards. `maxSeconds` shortens the run, and the
@@ -38,6 +41,7 @@ public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSecond
     /// `work` is on the broker's disk.
     public Measured on(Target target, Path work) {
         Workload workload = app.workload();
+        if (!workload.isFullSpeed()) awaitSteadyDisk(work);
         try (Topics topics = new Topics(target)) {
             String topic = workload.replicas() == 1
                     ? topics.create(workload.partitions())
@@ -55,6 +59,15 @@ public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSecond
             } finally {
                 topics.delete(topic);
             }
+        }
+    }
+
+    /// The page cache of the run before has just been freed, which must not count as this run's latency.
+    private static void awaitSteadyDisk(Path work) {
+        try (DiskProbe probe = new DiskProbe(work)) {
+            probe.awaitSteady();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

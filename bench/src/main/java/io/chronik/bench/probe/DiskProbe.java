@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 
 /// Measures the latency and throughput of durable writes to one or many files, with fdatasync and with syncfs, for
 /// appends and for overwrites.
@@ -35,6 +37,10 @@ public final class DiskProbe implements AutoCloseable {
 
     private static final int NODE_ROUNDS = 150;
 
+    private static final Duration STALL = Duration.ofMillis(20);
+    private static final Duration STEADY = Duration.ofSeconds(3);
+    private static final Duration MAX_SETTLING = Duration.ofSeconds(30);
+
     private final Path directory;
     private final Disk disk = new FileDisk();
 
@@ -48,6 +54,23 @@ public final class DiskProbe implements AutoCloseable {
         Measurement appended = new Measurement("fsync", "", 1, 1024, 300, false);
         Double median = run(appended, files -> syncEach(files, 1)).figures().get(Limit.P50_MS);
         return median == null ? Double.NaN : median;
+    }
+
+    /// Returns when the disk has not stalled for a while, or after [#MAX_SETTLING]. A virtual machine reports freed
+    /// memory to its host every two seconds, and its disk can stand still meanwhile.
+    public void awaitSteady() throws IOException {
+        try (DiskFile file = disk.open(directory.resolve("steady"), true)) {
+            ByteBuffer block = ByteBuffer.allocateDirect(Disk.PAGE_BYTES);
+            long beginNs = System.nanoTime();
+            long steadySinceNs = beginNs;
+            for (long nowNs = beginNs; nowNs - steadySinceNs < STEADY.toNanos(); nowNs = System.nanoTime()) {
+                if (nowNs - beginNs > MAX_SETTLING.toNanos()) return;
+                file.write(block.clear(), 0);
+                file.sync();
+                LockSupport.parkNanos(1_000_000);
+                if (System.nanoTime() - nowNs > STALL.toNanos()) steadySinceNs = System.nanoTime();
+            }
+        }
     }
 
     /// Key of fdatasync of one file to which `kib` KiB were appended.
