@@ -87,6 +87,11 @@ public interface Disk {
     /// change, and where the call is unavailable nothing happens.
     default void dropCached(Path path, long from, long to) throws IOException {}
 
+    /// Whether the page cache has all of [from, to) of a file. False if that cannot be determined.
+    default boolean isCached(Path path, long from, long to) {
+        return false;
+    }
+
     /// Memory that is not resident until it is used. It is freed when it becomes unreachable.
     interface Memory {
         /// The content is undefined at first.

@@ -156,17 +156,14 @@ public final class FileDisk implements Disk {
         return LinuxDirectWrites.of(directory);
     }
 
-    /// Opens a descriptor of its own, because a `FileChannel` does not expose one.
     @Override
     public void dropCached(Path path, long from, long to) throws IOException {
-        if (LinuxCalls.here().isEmpty()) return;
-        LinuxCalls calls = LinuxCalls.here().get();
-        int descriptor = calls.open(path);
-        try {
-            calls.dropCached(descriptor, from, to);
-        } finally {
-            calls.close(descriptor, path);
-        }
+        LinuxPageCache.drop(path, from, to);
+    }
+
+    @Override
+    public boolean isCached(Path path, long from, long to) {
+        return LinuxPageCache.has(path, from, to);
     }
 
     private record OpenFile(Path path, FileChannel file) implements DiskFile {

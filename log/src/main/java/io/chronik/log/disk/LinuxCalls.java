@@ -79,7 +79,8 @@ final class LinuxCalls {
         IO_SUBMIT(209, 2),
         IO_GETEVENTS(208, 4),
         SCHED_SETATTR(314, 274),
-        SCHED_GETATTR(315, 275);
+        SCHED_GETATTR(315, 275),
+        CACHESTAT(451, 451);
 
         private final int onX86;
         private final int onArm;

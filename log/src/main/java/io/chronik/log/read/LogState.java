@@ -99,6 +99,11 @@ public record LogState(
         return new SliceFinder(this, segments.size() - 1).isInMemory(offset);
     }
 
+    @Override
+    public boolean isCached(long offset, int bytes) {
+        return !segments.isEmpty() && new SliceFinder(this, indexOf(offset)).isCached(offset, bytes);
+    }
+
     /// Whether the log has been truncated since this state was published, so that the files may hold other records.
     boolean isTruncated() {
         return latest.get().generation != generation;

@@ -61,6 +61,13 @@ final class SliceFinder {
         return growing != null && tail.isInMemory(growing.offsets().floorPosition(offset));
     }
 
+    boolean isCached(long offset, int bytes) {
+        SegmentIndex loaded = state.files().indexes().inMemory(segment).orElse(null);
+        if (loaded == null || offset < segment.baseOffset() || offset >= state.nextOffset(index)) return false;
+        long from = loaded.offsets().floorPosition(offset);
+        return state.files().disk().isCached(segment.file().path(), from, Math.min(end, from + bytes));
+    }
+
     /// Position of the first batch that ends at or above `offset`. `recent` is from [#recent].
     private int position(SegmentReader reader, long offset, long recent) throws IOException {
         if (recent >= 0) return RecentBatches.positionOf(recent);

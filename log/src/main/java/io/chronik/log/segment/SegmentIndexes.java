@@ -31,11 +31,15 @@ public final class SegmentIndexes {
         return files;
     }
 
-    public SegmentIndex of(Segment segment) throws IOException {
+    /// Empty if the index would have to be read from the disk.
+    public Optional<SegmentIndex> inMemory(Segment segment) {
         SegmentIndex growing = segment.index();
-        if (growing != null) return growing;
-        Optional<SegmentIndex> cached = cache.find(segment);
-        if (cached.isPresent()) return cached.get();
+        return growing != null ? Optional.of(growing) : cache.find(segment);
+    }
+
+    public SegmentIndex of(Segment segment) throws IOException {
+        Optional<SegmentIndex> present = inMemory(segment);
+        if (present.isPresent()) return present.get();
         SegmentIndex loaded = load(segment);
         cache.put(segment, loaded);
         return loaded;

@@ -43,6 +43,19 @@ class FileDiskTest {
     }
 
     @Test
+    void aRangeIsCachedOnlyIfAllItsPagesAre() throws Exception {
+        // Given
+        Disk disk = new FileDisk();
+        Path path = Files.write(directory.resolve("file"), new byte[10_000]);
+        assumeTrue(disk.isCached(path, 0, 1), "needs cachestat");
+
+        // Then
+        assertThat(disk.isCached(path, 4_000, 10_000)).isTrue();
+        assertThat(disk.isCached(path, 4_000, 3 * Disk.PAGE_BYTES + 1)).isFalse();
+        assertThat(disk.isCached(directory.resolve("missing"), 0, 1)).isFalse();
+    }
+
+    @Test
     void theTimeOfTheLastWriteIsThatOfTheClock() throws Exception {
         // Given
         long beforeMs = System.currentTimeMillis();

@@ -16,13 +16,24 @@ import org.apache.kafka.common.protocol.Errors;
 
 /// Adds the records to the partitions of a response, up to the offset that the consumer may see.
 final class PartitionReader {
+    /// For more partitions than this, asking the page cache costs more than moving to another thread.
+    private static final int MAX_CACHE_QUERIES = 4;
+
+    /// This much must be cached beyond a read. Otherwise its pages may be read-ahead that is still in progress.
+    private static final int READ_AHEAD_BYTES = 4 << 20;
+
     private PartitionReader() {}
 
     /// Whether [#readAll] may block on the disk.
-    static boolean needsDisk(List<FetchedPartition> partitions) {
+    static boolean needsDisk(List<FetchedPartition> partitions, FetchTerms terms) {
+        int queries = 0;
         for (FetchedPartition partition : partitions) {
             PartitionView view = partition.readable();
-            if (view != null && !view.log().isInMemory(partition.target().fetchOffset())) return true;
+            FetchTarget target = partition.target();
+            if (view == null || view.log().isInMemory(target.fetchOffset())) continue;
+            if (++queries > MAX_CACHE_QUERIES) return true;
+            long bytes = (long) Math.clamp(target.maxBytes(), 0, terms.maxBytes()) + READ_AHEAD_BYTES;
+            if (!view.log().isCached(target.fetchOffset(), Math.clamp(bytes, 0, Integer.MAX_VALUE))) return true;
         }
         return false;
     }

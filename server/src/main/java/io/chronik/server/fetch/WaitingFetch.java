@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 /// that yields too little, waits until a partition changes or the timeout expires. Nothing polls.
 ///
 /// One attempt runs at a time. It begins on the connection's event loop, and moves to a disk reader if some of its
-/// records are not in memory.
+/// records are neither in memory nor in the page cache.
 final class WaitingFetch {
     /// What all fetches share. `diskReaders` may block.
     record Context(Lane timers, Executor diskReaders, FetchResponder responder) {}
@@ -49,7 +49,8 @@ final class WaitingFetch {
             onEnd.run();
             throw broken;
         }
-        if (PartitionReader.needsDisk(results)) context.diskReaders.execute(request.guarded(() -> read(results, true)));
+        if (PartitionReader.needsDisk(results, terms))
+            context.diskReaders.execute(request.guarded(() -> read(results, true)));
         else read(results, false);
     }
 

@@ -2,10 +2,15 @@ package io.chronik.server.replica;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.base.Wakeups;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.file.PartitionDirectory;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
@@ -19,6 +24,7 @@ import io.chronik.server.fetch.ReadPermissions;
 import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -387,12 +393,36 @@ class IncrementalFetchTest {
         assertThat(memory.usedBytes()).isZero();
     }
 
+    /// Opens the log again, so that its records are only in the segment file, and reads it once, which loads the
+    /// index. Returns that file.
+    private Path reopen(int index) {
+        partition(index).close();
+        lead(index);
+        assertThat(told(sessionless(at(index, 0)))).containsExactly(index + ":1");
+        Path log = directory.resolve("partitions").resolve(PartitionDirectory.name(node.topicId, index));
+        return PartitionDirectory.segment(log, 0, ".log");
+    }
+
     @Test
-    void onlyRecordsThatAreNotInMemoryAreReadByADiskReader() {
+    void recordsInThePageCacheAreReadOnTheEventLoop() {
+        // Given
+        commit(1);
+        Path segment = reopen(1);
+        assumeTrue(new FileDisk().isCached(segment, 0, 1), "needs cachestat");
+        diskReaders = _ -> fail("moved to a disk reader");
+        // When
+        RecordedRequest fetch = sessionless(at(1, 0));
+        // Then
+        assertThat(told(fetch)).containsExactly("1:1");
+    }
+
+    @Test
+    void onlyRecordsThatAreNotInMemoryAreReadByADiskReader() throws IOException {
         // Given
         commit(0, 1);
-        partition(1).close();
-        lead(1);
+        Path segment = reopen(1);
+        new FileDisk().dropCached(segment, 0, Long.MAX_VALUE);
+        assumeFalse(new FileDisk().isCached(segment, 0, 1), "needs a file system on a disk");
         Queue<Runnable> reads = new ArrayDeque<>();
         diskReaders = reads::add;
         // When
