@@ -100,7 +100,7 @@ public record LogState(
     }
 
     @Override
-    public boolean isCached(long offset, int bytes) {
+    public boolean isCached(long offset, long bytes) {
         return !segments.isEmpty() && new SliceFinder(this, indexOf(offset)).isCached(offset, bytes);
     }
 

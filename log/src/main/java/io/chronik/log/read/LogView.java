@@ -47,7 +47,7 @@ public interface LogView {
 
     /// Whether the page cache has `bytes` of the segment from `offset` on, or all that follow. This takes a few
     /// system calls, but does not wait for the disk.
-    boolean isCached(long offset, int bytes);
+    boolean isCached(long offset, long bytes);
 
     /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators
     /// and the metadata log. Throws [OffsetOutOfRange] if `fromOffset` is outside the log.

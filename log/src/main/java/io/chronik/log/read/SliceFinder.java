@@ -61,7 +61,7 @@ final class SliceFinder {
         return growing != null && tail.isInMemory(growing.offsets().floorPosition(offset));
     }
 
-    boolean isCached(long offset, int bytes) {
+    boolean isCached(long offset, long bytes) {
         SegmentIndex loaded = state.files().indexes().inMemory(segment).orElse(null);
         if (loaded == null || offset < segment.baseOffset() || offset >= state.nextOffset(index)) return false;
         long from = loaded.offsets().floorPosition(offset);

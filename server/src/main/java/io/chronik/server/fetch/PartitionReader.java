@@ -16,47 +16,43 @@ import org.apache.kafka.common.protocol.Errors;
 
 /// Adds the records to the partitions of a response, up to the offset that the consumer may see.
 final class PartitionReader {
-    /// For more partitions than this, asking the page cache costs more than moving to another thread.
-    private static final int MAX_CACHE_QUERIES = 4;
-
     /// This much must be cached beyond a read. Otherwise its pages may be read-ahead that is still in progress.
-    private static final int READ_AHEAD_BYTES = 4 << 20;
+    private static final int CACHED_BEYOND_BYTES = 4 << 20;
+
+    enum Outcome {
+        /// There is enough to respond.
+        ENOUGH,
+        TOO_LITTLE,
+        /// The next partition may have to wait for the disk. Those before it keep their records.
+        NEEDS_DISK
+    }
 
     private PartitionReader() {}
 
-    /// Whether [#readAll] may block on the disk.
-    static boolean needsDisk(List<FetchedPartition> partitions, FetchTerms terms) {
-        int queries = 0;
-        for (FetchedPartition partition : partitions) {
-            PartitionView view = partition.readable();
-            FetchTarget target = partition.target();
-            if (view == null || view.log().isInMemory(target.fetchOffset())) continue;
-            if (++queries > MAX_CACHE_QUERIES) return true;
-            long bytes = (long) Math.clamp(target.maxBytes(), 0, terms.maxBytes()) + READ_AHEAD_BYTES;
-            if (!view.log().isCached(target.fetchOffset(), Math.clamp(bytes, 0, Integer.MAX_VALUE))) return true;
-        }
-        return false;
-    }
-
-    /// Reads `partitions` in order, up to the size limits, and replaces those that fail. The first batch is
-    /// returned even if it is larger, so that a consumer can always make progress. Returns whether that is enough
-    /// to respond.
-    static boolean readAll(List<FetchedPartition> partitions, FetchTerms terms) {
+    /// Reads those of `partitions` that have no records yet, in order and up to the size limits, and replaces those
+    /// that fail. The first batch is returned even if it is larger, so that a consumer can always make progress.
+    static Outcome readAll(List<FetchedPartition> partitions, FetchTerms terms, boolean mayBlock) {
         long bytes = 0;
         boolean urgent = false;
         for (int i = 0; i < partitions.size(); i++) {
             FetchedPartition partition = partitions.get(i);
             PartitionView view = partition.readable();
-            int maxBytes = Math.clamp(
-                    terms.maxBytes() - bytes, 0, Math.max(0, partition.target().maxBytes()));
-            if (view != null && (maxBytes > 0 || bytes == 0)) {
+            FetchTarget target = partition.target();
+            int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
+            if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0)) {
+                if (!mayBlock && needsDisk(view.log(), target.fetchOffset(), maxBytes)) return Outcome.NEEDS_DISK;
                 partition = read(partition, view, maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);
             }
             bytes += partition.sizeBytes();
             urgent |= partition.urgent();
         }
-        return urgent || bytes >= terms.minBytes() || (bytes > 0 && leftAny(partitions, terms.client()));
+        boolean enough = urgent || bytes >= terms.minBytes() || (bytes > 0 && leftAny(partitions, terms.client()));
+        return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
+    }
+
+    private static boolean needsDisk(LogView log, long offset, int maxBytes) {
+        return !log.isInMemory(offset) && !log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES);
     }
 
     private static FetchedPartition read(

@@ -1,8 +1,8 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
+import io.chronik.server.fetch.PartitionReader.Outcome;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.response.SliceLoader;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -49,28 +49,30 @@ final class WaitingFetch {
             onEnd.run();
             throw broken;
         }
-        if (PartitionReader.needsDisk(results, terms))
-            context.diskReaders.execute(request.guarded(() -> read(results, true)));
-        else read(results, false);
+        read(results, false);
     }
 
-    private void read(List<FetchedPartition> results, boolean fromDisk) {
+    private void read(List<FetchedPartition> results, boolean onDiskReader) {
         boolean due;
         try {
-            due = PartitionReader.readAll(results, terms)
-                    || context.timers.nowMs() >= deadlineMs
-                    || !session.isCurrent(turn);
-            if (due && fromDisk)
-                SliceLoader.load(results.stream().map(FetchedPartition::data).toList());
+            Outcome outcome = PartitionReader.readAll(results, terms, onDiskReader);
+            if (outcome == Outcome.NEEDS_DISK) {
+                context.diskReaders.execute(request.guarded(() -> read(results, true)));
+                return;
+            }
+            due = outcome == Outcome.ENOUGH || context.timers.nowMs() >= deadlineMs || !session.isCurrent(turn);
+            if (due && onDiskReader) results.forEach(FetchedPartition::load);
         } catch (RuntimeException broken) {
             results.forEach(FetchedPartition::release);
             onEnd.run();
             throw broken;
         }
         if (due) {
+            List<ReadAhead> next = onDiskReader ? ReadAhead.after(results, terms.client()) : List.of();
             List<FetchedPartition> partitions = session.complete(turn, results, terms);
             onEnd.run();
             context.responder.respond(request, session.id(), partitions);
+            next.forEach(ReadAhead::load);
         } else {
             results.forEach(FetchedPartition::release);
             session.await(turn, deadlineMs, this::wakeUp);

@@ -6,12 +6,9 @@ import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.server.net.response.SliceLoader;
-import io.chronik.server.net.response.SliceRecords;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +72,7 @@ final class ColdFetches {
                 return 0;
             }
             try (slice) {
-                SliceLoader.load(List.of(new PartitionData().setRecords(new SliceRecords(slice))));
+                SliceLoader.load(slice, 0);
                 return slice.sizeBytes();
             }
         } catch (LogDamaged | LogFailure failure) {

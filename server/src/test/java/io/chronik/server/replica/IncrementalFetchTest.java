@@ -78,7 +78,11 @@ class IncrementalFetchTest {
         image = image.apply(new Command.CreateTopic(
                 "topic", node.topicId, Collections.nCopies(PARTITIONS, state), new TreeMap<>()));
         for (int index = 0; index < PARTITIONS; index++) lead(index);
-        handler = new FetchHandler(
+        handler = handlerWithLimit(maxBytes);
+    }
+
+    private FetchHandler handlerWithLimit(int nodeMaxBytes) {
+        return new FetchHandler(
                 new PartitionLookup(() -> image, id -> {
                     lookups++;
                     return Optional.ofNullable(node.partitions.get(id.partition()));
@@ -89,7 +93,7 @@ class IncrementalFetchTest {
                 node.time.pausableLane(),
                 task -> diskReaders.execute(task),
                 FetchMeter.NONE,
-                1 << 20,
+                nodeMaxBytes,
                 _ -> permissions,
                 memory);
     }
@@ -398,7 +402,7 @@ class IncrementalFetchTest {
     private Path reopen(int index) {
         partition(index).close();
         lead(index);
-        assertThat(told(sessionless(at(index, 0)))).containsExactly(index + ":1");
+        assertThat(told(sessionless(at(index, 0)))).hasSize(1);
         Path log = directory.resolve("partitions").resolve(PartitionDirectory.name(node.topicId, index));
         return PartitionDirectory.segment(log, 0, ".log");
     }
@@ -427,11 +431,29 @@ class IncrementalFetchTest {
         diskReaders = reads::add;
         // When
         RecordedRequest fromMemory = sessionless(at(0, 0));
-        RecordedRequest fromDisk = sessionless(at(1, 0));
+        RecordedRequest fromDisk = sessionless(at(0, 0), at(1, 0));
         // Then
         assertThat(told(fromMemory)).containsExactly("0:1");
         assertThat(fromDisk.waits()).isTrue();
         reads.remove().run();
-        assertThat(told(fromDisk)).containsExactly("1:1");
+        assertThat(told(fromDisk)).containsExactly("0:1", "1:1");
+    }
+
+    @Test
+    void aDiskReaderLoadsTheNextResponseAhead() throws IOException {
+        // Given responses of four batches, which is more than the kernel usually reads ahead
+        int batchBytes = 1_000_000;
+        for (int i = 0; i < 9; i++) node.append(partition(1), "a".repeat(batchBytes));
+        node.syncer.runRound();
+        maxBytes = 4 << 20;
+        handler = handlerWithLimit(maxBytes);
+        Path segment = reopen(1);
+        new FileDisk().dropCached(segment, 0, Long.MAX_VALUE);
+        // When
+        RecordedRequest fetch = sessionless(at(1, 0).setPartitionMaxBytes(maxBytes));
+        // Then
+        assertThat(told(fetch)).hasSize(1);
+        assumeTrue(new FileDisk().isCached(segment, 0, 1), "needs cachestat");
+        assertThat(new FileDisk().isCached(segment, 0, 8L * batchBytes)).isTrue();
     }
 }

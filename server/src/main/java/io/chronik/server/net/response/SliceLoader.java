@@ -6,12 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the file slices of a response into the page cache, so that sending them does not block an event loop. It
+/// Brings slices of files into the page cache, so that sending them does not block an event loop. It
 /// sends them to the null device, which copies nothing. Blocks.
 public final class SliceLoader {
     private static final Logger LOG = LoggerFactory.getLogger(SliceLoader.class);
@@ -20,34 +18,32 @@ public final class SliceLoader {
 
     private SliceLoader() {}
 
-    /// A failure is only logged: if the disk is at fault, sending the slice fails too.
-    public static void load(List<PartitionData> partitions) {
-        try (FileChannel nowhere = FileChannel.open(NULL_DEVICE, StandardOpenOption.WRITE)) {
-            for (PartitionData partition : partitions)
-                if (partition.records() instanceof SliceRecords(LogSlice slice)) load(slice, nowhere);
+    /// Loads `slice` from its byte `from` on. A failure is only logged: if the disk is at fault, sending the slice
+    /// fails too.
+    public static void load(LogSlice slice, int from) {
+        if (slice.isInMemory()) return;
+        try {
+            FileChannel file = slice.channel().orElse(null);
+            if (file == null) read(slice, from);
+            else send(file, slice.filePosition() + from, slice.filePosition() + slice.sizeBytes());
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("could not load a fetch response into the page cache");
         }
     }
 
-    private static void load(LogSlice slice, FileChannel nowhere) throws IOException {
-        if (slice.isInMemory()) return;
-        FileChannel file = slice.channel().orElse(null);
-        if (file == null) {
-            read(slice);
-            return;
-        }
-        long end = slice.filePosition() + slice.sizeBytes();
-        for (long position = slice.filePosition(); position < end; ) {
-            long count = file.transferTo(position, end - position, nowhere);
-            if (count <= 0) return;
-            position += count;
+    private static void send(FileChannel file, long from, long to) throws IOException {
+        try (FileChannel nowhere = FileChannel.open(NULL_DEVICE, StandardOpenOption.WRITE)) {
+            for (long position = from; position < to; ) {
+                long count = file.transferTo(position, to - position, nowhere);
+                if (count <= 0) return;
+                position += count;
+            }
         }
     }
 
     /// For a slice that begins in the file and ends in memory.
-    private static void read(LogSlice slice) throws IOException {
+    private static void read(LogSlice slice, int from) throws IOException {
         ByteBuffer scratch = ByteBuffer.allocate(Math.min(SCRATCH_BYTES, slice.sizeBytes()));
-        for (int from = 0; from < slice.sizeBytes(); from += scratch.capacity()) slice.copyTo(from, scratch.clear());
+        for (int at = from; at < slice.sizeBytes(); at += scratch.capacity()) slice.copyTo(at, scratch.clear());
     }
 }
