@@ -28,6 +28,12 @@ record FetchTerms(int maxWaitMs, int minBytes, int maxBytes, Client client, Read
         }
     }
 
+    /// Whether a response of `bytes` is so large and so close to its limit that the other partitions are not worth
+    /// reading. Their first batches would seldom fit, and they come first in the next response.
+    boolean isFull(long bytes) {
+        return bytes >= minBytes && bytes >= BUFFERED_BYTES - BUFFERED_BYTES / 16;
+    }
+
     /// `nodeMaxBytes` is the node's `fetch.max.bytes`.
     ///
     /// The minimum is capped at the maximum. If the maximum is zero or negative, a fetch with a positive minimum

@@ -39,7 +39,7 @@ final class PartitionReader {
             PartitionView view = partition.readable();
             FetchTarget target = partition.target();
             int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
-            if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0)) {
+            if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
                 if (!mayBlock && needsDisk(view.log(), target.fetchOffset(), maxBytes)) return Outcome.NEEDS_DISK;
                 partition = read(partition, view, maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);

@@ -44,6 +44,14 @@ class FetchTermsTest {
     }
 
     @Test
+    void onlyALargeResponseThatSatisfiesTheClientIsFullBeforeItsLimit() {
+        assertThat(terms(1, 50 * MIB, 55 * MIB).isFull(4 * MIB - 100_000)).isTrue();
+        assertThat(terms(1, 50 * MIB, 55 * MIB).isFull(3 * MIB)).isFalse();
+        assertThat(terms(1, MIB, 55 * MIB).isFull(MIB - 100)).isFalse();
+        assertThat(terms(10 * MIB, 50 * MIB, 55 * MIB).isFull(10 * MIB - 100)).isFalse();
+    }
+
+    @Test
     void theClientAndTheNodeMayWantLess() {
         assertThat(maxBytes(10 * MIB, MIB, 55 * MIB)).isEqualTo(MIB);
         assertThat(maxBytes(10 * MIB, 50 * MIB, 2 * MIB)).isEqualTo(2 * MIB);
