@@ -23,6 +23,8 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -16,6 +16,8 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version><scope>provided</scope></dependency>
   </dependencies>
 

@@ -25,7 +25,9 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("io/chronik/it/"))
             .importPackages("io.chronik");
 
-    private static final String[] PURE = {"io.chronik.base..", "io.chronik.metadata..", "io.chronik.replication.."};
+    private static final String[] PURE = {
+        "io.chronik.base..", "io.chronik.metadata..", "io.chronik.replication..", "io.chronik.queues.partition.."
+    };
 
     @Test
     void everyModuleIsSeen() {
@@ -44,6 +46,8 @@ class ArchitectureTest {
                 "schemas",
                 "registry",
                 "links",
+                "queues",
+                "telemetry",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
@@ -117,7 +121,9 @@ class ArchitectureTest {
         mayUse("schemas", "base");
         mayUse("admin", "base", "schemas");
         String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
-        for (String module : List.of("server", "groups", "transactions", "security", "links")) mayUse(module, core);
+        for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
+            mayUse(module, core);
+        }
         String[] coreAndSchemas =
                 Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
         for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
