@@ -12,6 +12,7 @@ public enum MemoryKind {
     TRANSACTIONS("transactions", "transactional ids", 3, "Lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", "schemas and subjects", 10, "Delete subjects permanently"),
     PRODUCERS("producers", "idempotent producers", 5, "Reuse producers (idle ones are dropped after 5 minutes)"),
+    QUEUES("queues", "share partitions and share sessions", 10, "Run fewer share consumers, or delay fewer records"),
     FETCH_SESSIONS("fetch.sessions", "fetch sessions", 3, "Run fewer consumers"),
     INDEXES("indexes", "the indexes of active segments", 4, "Lower segment.bytes");
 

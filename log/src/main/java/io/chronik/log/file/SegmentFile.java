@@ -72,6 +72,12 @@ public final class SegmentFile {
         }
     }
 
+    /// Adds a user, on behalf of one that has not released the file yet.
+    public void retain() {
+        int before = users.getAndIncrement();
+        Invariant.check(before > 0, "retained without a user: %d", before, 0);
+    }
+
     public void release() {
         int left = users.decrementAndGet();
         Invariant.check(left >= 0, "released more often than acquired: %d", left, 0);

@@ -28,6 +28,12 @@ record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosit
     }
 
     @Override
+    public FileSlice part(int from, int partBytes, long partOffset) {
+        segment.file().retain();
+        return new FileSlice(segment, file, partOffset, filePosition + from, partBytes);
+    }
+
+    @Override
     public void close() {
         segment.file().release();
     }
@@ -52,6 +58,11 @@ record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosit
         @Override
         public ByteBuffer copy() {
             return ByteBuffer.allocate(0);
+        }
+
+        @Override
+        public LogSlice part(int from, int sizeBytes, long partOffset) {
+            return this;
         }
 
         @Override

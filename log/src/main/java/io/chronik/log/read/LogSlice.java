@@ -45,6 +45,10 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
         target.put(all.slice(all.position() + from, Math.min(target.remaining(), all.remaining() - from)));
     }
 
+    /// The whole batches in `sizeBytes` from the byte `from` on, of which the first has `baseOffset`. The part keeps
+    /// the file open by itself, and must be closed too.
+    LogSlice part(int from, int sizeBytes, long baseOffset);
+
     /// Copies the bytes to the heap.
     ByteBuffer copy() throws IOException;
 

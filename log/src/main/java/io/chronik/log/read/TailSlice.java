@@ -68,6 +68,11 @@ final class TailSlice implements LogSlice {
     }
 
     @Override
+    public LogSlice part(int from, int sizeBytes, long baseOffset) {
+        return new TailSlice(range.part(from, sizeBytes, baseOffset), tail);
+    }
+
+    @Override
     public void close() {
         if (loan != null) loan.onReturned().run();
         range.close();

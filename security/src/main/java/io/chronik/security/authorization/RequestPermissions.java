@@ -45,7 +45,10 @@ record RequestPermissions(
     @Override
     public boolean isAllowed(ResourcePermission requested) {
         ApiKeys api = request.header().apiKey();
-        boolean frequent = api == ApiKeys.PRODUCE || api == ApiKeys.FETCH;
+        boolean frequent = api == ApiKeys.PRODUCE
+                || api == ApiKeys.FETCH
+                || api == ApiKeys.SHARE_FETCH
+                || api == ApiKeys.SHARE_ACKNOWLEDGE;
         return frequent ? cache.of(requested, this::decide) : decide(requested);
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ShareFetchResponse;
 
 /// A request whose cost is charged to its client's quotas when it completes. If a quota is exceeded, the response
 /// carries the throttle time and the connection is paused. The response itself is not delayed.
@@ -73,6 +74,13 @@ final class MeteredRequest extends DelegatingRequest {
             long bytes = fetched.data().responses().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .mapToLong(FetchResponse::recordsSize)
+                    .sum();
+            return clientQuotas.take(quotas.fetch(), (double) bytes);
+        }
+        if (quotas.fetch() != null && response instanceof ShareFetchResponse fetched) {
+            long bytes = fetched.data().responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .mapToLong(ShareFetchResponse::recordsSize)
                     .sum();
             return clientQuotas.take(quotas.fetch(), (double) bytes);
         }

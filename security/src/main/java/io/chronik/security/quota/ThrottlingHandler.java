@@ -7,8 +7,9 @@ import io.chronik.server.net.RequestHandler;
 import io.chronik.server.quota.QuotaTable;
 import io.chronik.server.quota.QuotaTable.Quota;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class ThrottlingHandler implements RequestHandler {
         }
         Quotas quotas = quotas(request);
         MeteredRequest metered = new MeteredRequest(request, connection, clientQuotas, quotas);
-        if (quotas.fetch() != null && request.body() instanceof FetchRequest fetch) bound(fetch.data(), quotas.fetch());
+        if (quotas.fetch() != null) bound(request.body().data(), quotas.fetch());
         requests.handle(metered);
         metered.onHandled();
     }
@@ -88,7 +89,9 @@ final class ThrottlingHandler implements RequestHandler {
 
     /// Caps the size of a fetch at the burst. Otherwise one large response could throttle a client beyond its
     /// timeouts.
-    private void bound(FetchRequestData fetch, Quota quota) {
-        fetch.setMaxBytes((int) Math.min(fetch.maxBytes(), Math.max(1, clientQuotas.burst(quota))));
+    private void bound(ApiMessage request, Quota quota) {
+        int burstBytes = (int) Math.min(Integer.MAX_VALUE, Math.max(1, clientQuotas.burst(quota)));
+        if (request instanceof FetchRequestData fetch) fetch.setMaxBytes(Math.min(fetch.maxBytes(), burstBytes));
+        if (request instanceof ShareFetchRequestData fetch) fetch.setMaxBytes(Math.min(fetch.maxBytes(), burstBytes));
     }
 }

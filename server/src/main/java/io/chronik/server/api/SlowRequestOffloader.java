@@ -28,6 +28,8 @@ public final class SlowRequestOffloader implements RequestInterceptor {
             ApiKeys.HEARTBEAT,
             ApiKeys.LEAVE_GROUP,
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE,
             ApiKeys.OFFSET_COMMIT,
             ApiKeys.INIT_PRODUCER_ID,
             ApiKeys.ADD_PARTITIONS_TO_TXN,

@@ -1,5 +1,6 @@
 package io.chronik.server.feature;
 
+import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.history.Sampler;
@@ -17,6 +18,7 @@ import io.chronik.server.security.NodeSecurity;
 /// @param replicas the partition replicas on this node
 /// @param peers connections to the other nodes
 /// @param peerAddresses the addresses of their internal listeners
+/// @param clientAddresses the addresses at which clients reach the nodes
 /// @param client the configuration for a Kafka client that connects to this cluster from within the node
 /// @param sampler periodic measurements for the history that the console shows
 public record ClusterContext(
@@ -27,6 +29,7 @@ public record ClusterContext(
         PartitionRegistry replicas,
         PeerNetwork peers,
         PeerAddresses peerAddresses,
+        AdvertisedAddress clientAddresses,
         InternalClient client,
         NodeSecurity security,
         NodeMemory memory,

@@ -59,4 +59,9 @@ public record ImpersonatedConnection(ClientConnection real, Impersonation impers
     public CloseEvent onClose(Runnable event) {
         return real.onClose(event);
     }
+
+    @Override
+    public boolean closedByPeer() {
+        return real.closedByPeer();
+    }
 }

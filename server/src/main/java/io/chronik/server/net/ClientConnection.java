@@ -38,6 +38,12 @@ public interface ClientConnection {
     /// belongs to one request when that request completes, or it is retained for the life of the connection.
     CloseEvent onClose(Runnable event);
 
+    /// Whether the client or the network ended the connection, and not this node or its sentinel. Meaningful from the
+    /// first close event on.
+    default boolean closedByPeer() {
+        return true;
+    }
+
     /// A registered event.
     @FunctionalInterface
     interface CloseEvent {

@@ -23,6 +23,11 @@ public interface ClientRequest {
 
     void reply(AbstractResponse response);
 
+    /// Whether the response has been handed to the socket. That is final once the connection has closed. Any thread.
+    default boolean isSent() {
+        return true;
+    }
+
     /// Completes the request without a response, for Produce with acks=0.
     void replyNothing();
 

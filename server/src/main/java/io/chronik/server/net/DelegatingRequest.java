@@ -45,6 +45,11 @@ public abstract class DelegatingRequest implements ClientRequest {
     }
 
     @Override
+    public boolean isSent() {
+        return request.isSent();
+    }
+
+    @Override
     public void replyNothing() {
         request.replyNothing();
     }

@@ -78,6 +78,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 joined.replicas().registry(),
                 resources.peers().network(),
                 joined.addresses(),
+                joined.addresses(),
                 client,
                 security,
                 resources.memory(),

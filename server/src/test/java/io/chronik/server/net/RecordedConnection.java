@@ -13,6 +13,7 @@ public final class RecordedConnection implements ClientConnection {
     private final InetSocketAddress local;
     private final List<Runnable> closeEvents = new ArrayList<>();
     private boolean closed;
+    private boolean closedByNode;
     private String softwareName = "test";
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private SecurityProtocol protocol = SecurityProtocol.PLAINTEXT;
@@ -43,6 +44,16 @@ public final class RecordedConnection implements ClientConnection {
         closed = true;
         closeEvents.forEach(Runnable::run);
         closeEvents.clear();
+    }
+
+    public void closeByNode() {
+        closedByNode = true;
+        close();
+    }
+
+    @Override
+    public boolean closedByPeer() {
+        return !closedByNode;
     }
 
     /// What is to run when it closes.

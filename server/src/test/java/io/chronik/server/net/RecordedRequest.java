@@ -12,17 +12,20 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.ShareFetchResponse;
 
 /// A request whose answer the test looks at. Records in it are copied, as a socket would, and their slices closed.
 public final class RecordedRequest implements ClientRequest {
     private final AbstractRequest body;
     private final ClientConnection connection;
     private final CompletableFuture<AbstractResponse> answer = new CompletableFuture<>();
+    private boolean lost;
 
     public RecordedRequest(AbstractRequest body, ClientConnection connection) {
         this.body = body;
@@ -41,6 +44,16 @@ public final class RecordedRequest implements ClientRequest {
         RecordedRequest request = new RecordedRequest(received(api, version, data), new RecordedConnection());
         handler.handle(request);
         return request.sent().join();
+    }
+
+    /// The connection closes before the response is written.
+    public void lose() {
+        lost = true;
+    }
+
+    @Override
+    public boolean isSent() {
+        return !lost;
     }
 
     public boolean waits() {
@@ -93,19 +106,26 @@ public final class RecordedRequest implements ClientRequest {
     @Override
     public void reply(AbstractResponse response) {
         if (response instanceof FetchResponse fetch) copyRecords(fetch);
+        if (response instanceof ShareFetchResponse fetch) {
+            for (var topic : fetch.data().responses())
+                for (var partition : topic.partitions()) partition.setRecords(copy(partition.records()));
+        }
         if (!answer.complete(response)) throw new IllegalStateException("answered twice");
     }
 
     private static void copyRecords(FetchResponse fetch) {
         for (FetchResponseData.FetchableTopicResponse topic : fetch.data().responses()) {
-            for (FetchResponseData.PartitionData partition : topic.partitions()) {
-                if (!(partition.records() instanceof SliceRecords(var slice))) continue;
-                try (slice) {
-                    partition.setRecords(MemoryRecords.readableRecords(slice.copy()));
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
-                }
-            }
+            for (FetchResponseData.PartitionData partition : topic.partitions())
+                partition.setRecords(copy(partition.records()));
+        }
+    }
+
+    private static BaseRecords copy(BaseRecords records) {
+        if (!(records instanceof SliceRecords(var slice))) return records;
+        try (slice) {
+            return MemoryRecords.readableRecords(slice.copy());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

@@ -27,6 +27,7 @@ final class ConnectedClient implements ClientConnection {
     private volatile SecurityProtocol protocol;
     private volatile String softwareName = "unknown";
     private volatile String softwareVersion = "unknown";
+    private volatile boolean closedByPeer;
 
     ConnectedClient(long id, String listener, SecurityProtocol protocol, InetAddress peer, Channel channel) {
         this.protocol = protocol;
@@ -46,7 +47,8 @@ final class ConnectedClient implements ClientConnection {
         return name.length() <= MAX_SOFTWARE_CHARS ? name : name.substring(0, MAX_SOFTWARE_CHARS);
     }
 
-    void onClosed() {
+    void onClosed(boolean byPeer) {
+        closedByPeer = byPeer;
         closeEvents.run();
     }
 
@@ -119,5 +121,10 @@ final class ConnectedClient implements ClientConnection {
     @Override
     public CloseEvent onClose(Runnable event) {
         return closeEvents.add(event);
+    }
+
+    @Override
+    public boolean closedByPeer() {
+        return closedByPeer;
     }
 }

@@ -42,6 +42,7 @@ final class InFlightRequest implements ClientRequest {
     /// Written before the request is handed to the event loop, read there.
     private @Nullable RequestOutcome reply;
     private boolean ready;
+    private volatile boolean sent;
     private boolean handled;
     private long handledNs;
     private long answeredNs;
@@ -90,7 +91,7 @@ final class InFlightRequest implements ClientRequest {
     /// Encodes the response on this thread to spare the event loop. A response that cannot be encoded is left to
     /// [ResponseQueue], which handles that case.
     private RequestOutcome encoded(AbstractResponse response) {
-        if (header.apiKey() == ApiKeys.FETCH)
+        if (header.apiKey() == ApiKeys.FETCH || header.apiKey() == ApiKeys.SHARE_FETCH)
             return new RequestOutcome.Body(response); // It may refer to segment files.
         try {
             return new RequestOutcome.Encoded(
@@ -201,6 +202,12 @@ final class InFlightRequest implements ClientRequest {
         RequestOutcome taken = reply;
         if (taken == null) throw new IllegalStateException("not answered");
         reply = null;
+        sent = true;
         return taken;
+    }
+
+    @Override
+    public boolean isSent() {
+        return sent;
     }
 }

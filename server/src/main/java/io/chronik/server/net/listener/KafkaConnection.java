@@ -77,6 +77,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     final AuthenticationTimeout authenticationTimeout;
 
     private Stage stage = Stage.SERVING;
+    /// The connection failed while this node had no intention of closing it.
+    private boolean lostPeer;
     private volatile boolean held;
     private @Nullable Consumer<byte[]> tokens;
     /// True inside [#takeFrames], which can be re-entered.
@@ -221,22 +223,32 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /// A reset by the peer is normal. Any other failure is a bug, and closes only this connection.
     private void fail(Throwable cause) {
-        if (!(cause instanceof IOException))
-            FAILED.line()
-                    .addKeyValue("peer", client.peer().getHostAddress())
-                    .setCause(cause)
-                    .log("connection failed");
+        if (cause instanceof IOException) {
+            onPeerLost();
+            return;
+        }
+        FAILED.line()
+                .addKeyValue("peer", client.peer().getHostAddress())
+                .setCause(cause)
+                .log("connection failed");
         close();
     }
 
-    /// The channel is closed and unregistered, whether it was ever active or not.
+    private void onPeerLost() {
+        lostPeer |= stage == Stage.SERVING;
+        close();
+    }
+
+    /// The channel is closed and unregistered, whether it was ever active or not. A socket that the sentinel has shut
+    /// down looks like one that the peer has closed, except that it follows a stall.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
+        boolean byPeer = (lostPeer || stage == Stage.SERVING) && !loop.hasJustStalled();
         end();
         frames.close();
         authenticationTimeout.onClosed();
         loop.remove(this);
-        client.onClosed();
+        client.onClosed(byPeer);
     }
 
     private void resume() {
@@ -466,7 +478,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
 
     private void onSent(ChannelFuture sent) {
         if (!sent.isSuccess()) {
-            close();
+            onPeerLost();
             return;
         }
         lastActiveNs = System.nanoTime();

@@ -1,28 +1,37 @@
 package io.chronik.server.net.response;
 
 import io.chronik.log.read.LogSlice;
-import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
-import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ShareFetchResponse;
 
-/// The log slices in a response. Only a Fetch response has any.
+/// The log slices in a response. Only Fetch and ShareFetch responses have any.
 final class ResponseSlices {
     private ResponseSlices() {}
 
     static int sizeBytes(AbstractResponse response) {
-        if (!(response instanceof FetchResponse fetch)) return 0;
-        int bytes = 0;
-        for (FetchableTopicResponse topic : fetch.data().responses())
-            for (PartitionData partition : topic.partitions())
-                if (partition.records() instanceof SliceRecords(LogSlice slice)) bytes += slice.sizeBytes();
-        return bytes;
+        return sum(response, LogSlice::sizeBytes);
     }
 
     static void close(AbstractResponse response) {
-        if (!(response instanceof FetchResponse fetch)) return;
-        for (FetchableTopicResponse topic : fetch.data().responses())
-            for (PartitionData partition : topic.partitions())
-                if (partition.records() instanceof SliceRecords(LogSlice slice)) slice.close();
+        var _ = sum(response, slice -> {
+            slice.close();
+            return 0;
+        });
+    }
+
+    private static int sum(AbstractResponse response, ToIntFunction<LogSlice> each) {
+        int sum = 0;
+        if (response instanceof FetchResponse fetch) {
+            for (var topic : fetch.data().responses())
+                for (var partition : topic.partitions())
+                    if (partition.records() instanceof SliceRecords(LogSlice slice)) sum += each.applyAsInt(slice);
+        } else if (response instanceof ShareFetchResponse fetch) {
+            for (var topic : fetch.data().responses())
+                for (var partition : topic.partitions())
+                    if (partition.records() instanceof SliceRecords(LogSlice slice)) sum += each.applyAsInt(slice);
+        }
+        return sum;
     }
 }

@@ -122,6 +122,11 @@ class FetchedSlicesTest {
             return hasChannel ? Optional.of(channel) : Optional.empty();
         }
 
+        @Override
+        public LogSlice part(int from, int partBytes, long baseOffset) {
+            return new Slice(position + from, partBytes, hasChannel);
+        }
+
         /// Two views, which turn to zeros when the slice is closed, as recycled memory changes.
         @Override
         public List<ByteBuffer> lend() {

@@ -1,0 +1,44 @@
+package io.chronik.server.authorization.core;
+
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.authorization.PermissionCheck;
+import io.chronik.server.authorization.Requirement;
+import io.chronik.server.authorization.Requirement.WhenDenied;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/// The permissions that ShareFetch and ShareAcknowledge require. A session reads topics that its requests do not name,
+/// so it authorizes them itself, and the entries for topics only document that. The queues feature registers both.
+public final class ShareFetchAuthorization {
+    private static final Permission READ_GROUP = Permission.of(ResourceType.GROUP, AclOperation.READ);
+    private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+
+    private ShareFetchAuthorization() {}
+
+    public static ApiAuthorization<?, ?> fetch() {
+        return of(ApiKeys.SHARE_FETCH, ShareFetchRequestData::groupId);
+    }
+
+    public static ApiAuthorization<?, ?> acknowledge() {
+        return of(ApiKeys.SHARE_ACKNOWLEDGE, ShareAcknowledgeRequestData::groupId);
+    }
+
+    private static <Q extends ApiMessage> ApiAuthorization<Q, ApiMessage> of(
+            ApiKeys api, Function<Q, @Nullable String> groupOf) {
+        PermissionCheck<Q, ApiMessage> group = PermissionCheck.wholeRequest(READ_GROUP, request -> {
+            String groupId = groupOf.apply(request.data());
+            return groupId == null ? null : READ_GROUP.on(groupId);
+        });
+        PermissionCheck<Q, ApiMessage> topics =
+                new PermissionCheck<>(List.of(new Requirement(READ_TOPIC, WhenDenied.REJECT_PART)), _ -> {});
+        return ApiAuthorization.of(api, group, topics);
+    }
+}
