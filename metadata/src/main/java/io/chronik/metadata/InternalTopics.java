@@ -13,15 +13,36 @@ public final class InternalTopics {
     /// Room for the largest change of the schema registry.
     public static final int SCHEMAS_BATCH_BYTES = 16 << 20;
 
+    /// The state of a share partition is a snapshot and all updates after it, so neither compaction nor retention may
+    /// touch `__share_group_state`.
+    public static final Map<String, String> SHARE_STATE_CONFIGS = Map.of(
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.CLEANUP_POLICY_DELETE,
+            TopicConfig.RETENTION_MS_CONFIG,
+            "-1",
+            TopicConfig.RETENTION_BYTES_CONFIG,
+            "-1");
+
     private InternalTopics() {}
 
     public static boolean contains(String topic) {
         return Topic.isInternal(topic) || SCHEMAS.equals(topic);
     }
 
-    /// Rejects topic configs under which schemas could be lost or rejected. `configs` are the topic's own, and valid.
+    /// Rejects topic configs under which a topic's state could be lost. `configs` are the topic's own, and valid.
     public static void checkConfigs(String topic, Map<String, String> configs) {
-        if (!topic.equals(SCHEMAS)) return;
+        if (topic.equals(SCHEMAS)) checkSchemas(configs);
+        if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) checkShareState(configs);
+    }
+
+    private static void checkShareState(Map<String, String> configs) {
+        if (configs.entrySet().containsAll(SHARE_STATE_CONFIGS.entrySet())) return;
+        throw new InvalidConfigurationException("The topic " + Topic.SHARE_GROUP_STATE_TOPIC_NAME
+                + " holds the progress of share groups, and only its coordinator may remove records. It must have"
+                + " cleanup.policy=delete, retention.ms=-1 and retention.bytes=-1.");
+    }
+
+    private static void checkSchemas(Map<String, String> configs) {
         require(
                 TopicConfig.CLEANUP_POLICY_COMPACT.equals(configs.get(TopicConfig.CLEANUP_POLICY_CONFIG)),
                 "cleanup.policy=compact");

@@ -32,8 +32,12 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// Cluster links, the trash for deleted topics, and the state of automatic balancing.
     public static final short OPERATIONS = 5;
 
+    /// Share groups, streams groups, client metrics subscriptions, and their settings. An older node could not serve
+    /// as their coordinator.
+    public static final short QUEUES = 6;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, OPERATIONS), MetadataVersions::requiredBy);
+            new MetadataVersions(new Supported(FIRST, QUEUES), MetadataVersions::requiredBy);
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
@@ -91,6 +95,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case SECURITY -> "users, ACLs, quotas and delegation tokens";
                     case SCHEMA_REGISTRY -> "the schema registry and schema validation";
                     case OPERATIONS -> "cluster links, the trash for deleted topics, and automatic balancing";
+                    case QUEUES -> "share groups, streams groups and client metrics subscriptions";
                     default -> null;
                 });
     }

@@ -32,6 +32,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
+import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
+import org.apache.kafka.coordinator.share.ShareCoordinatorConfig;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -76,13 +78,18 @@ class HonouredSettingsAreReadTest {
         assertThat(honoured(ConfigResource.Type.TOPIC))
                 .map(ConfigKey::name)
                 .allMatch(HonouredSettingsAreReadTest::isNamed);
-        assertThat(honoured(ConfigResource.Type.GROUP)).map(ConfigKey::name).isSubsetOf(GroupConfig.CONFIG_DEF.names());
+        assertThat(honoured(ConfigResource.Type.GROUP))
+                .map(ConfigKey::name)
+                .filteredOn(name -> !isNamed(name))
+                .isSubsetOf(GroupConfig.CONFIG_DEF.names());
     }
 
     @Test
     void everyHonouredSettingOfNodesIsRead() {
-        // Kafka's group coordinator gets all of its settings, and topics inherit the synonyms of theirs.
+        // Kafka's coordinators get all of their settings, and topics inherit the synonyms of theirs.
         Set<String> passedOn = new HashSet<>(GroupCoordinatorConfig.CONFIG_DEF.names());
+        passedOn.addAll(ShareGroupConfig.CONFIG_DEF.names());
+        passedOn.addAll(ShareCoordinatorConfig.CONFIG_DEF.names());
         honoured(ConfigResource.Type.TOPIC).forEach(key -> passedOn.addAll(key.synonyms()));
 
         assertThat(honoured(ConfigResource.Type.BROKER))

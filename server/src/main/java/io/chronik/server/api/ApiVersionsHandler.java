@@ -34,8 +34,15 @@ public final class ApiVersionsHandler implements ApiHandler {
     }
 
     /// A feature is advertised only if this API is served.
-    private static final Map<String, ApiKeys> NEEDED =
-            Map.of("group.version", ApiKeys.CONSUMER_GROUP_HEARTBEAT, FeatureUpdates.TRANSACTIONS, ApiKeys.END_TXN);
+    private static final Map<String, ApiKeys> NEEDED = Map.of(
+            "group.version",
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            FeatureUpdates.SHARE_GROUPS,
+            ApiKeys.SHARE_FETCH,
+            FeatureUpdates.STREAMS_GROUPS,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT,
+            FeatureUpdates.TRANSACTIONS,
+            ApiKeys.END_TXN);
 
     /// Versions `[min, max]` supported.
     private record Feature(String name, int min, int max) {}

@@ -92,6 +92,8 @@ final class ControllerTasks {
                 newest -> newest.recovery().generation() == 0 ? List.of() : Regrowth.next(newest, MAX_REGROWING)));
         tasks.add(growth(Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.replication.factor", settings));
         tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
+        tasks.add(growth(
+                Topic.SHARE_GROUP_STATE_TOPIC_NAME, "share.coordinator.state.topic.replication.factor", settings));
         tasks.add(growth(InternalTopics.SCHEMAS, "offsets.topic.replication.factor", settings));
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));

@@ -137,6 +137,7 @@ public final class ConfigAlteration {
         if (ofNode && name.equals(MemoryLimits.NODE_HEAP) && MemoryLimits.isHeap(value)) return;
         Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
+        if (resource.type() == ConfigResource.Type.GROUP) ShareGroupCheck.check(image, name, value);
         if (BalancerSettings.NAMES.contains(name) && MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) {
             throw new InvalidConfigurationException(
                     MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, "The setting " + name));

@@ -1,5 +1,7 @@
 package io.chronik.metadata.controller.nodes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -26,6 +29,12 @@ public final class FeatureUpdates {
     /// At level 2, producers skip AddPartitionsToTxn, and their epoch increases with each transaction (KIP-890).
     public static final String TRANSACTIONS = "transaction.version";
 
+    /// Level 1 enables share groups (KIP-932), and level 2 their dead-letter topics (KIP-1191).
+    public static final String SHARE_GROUPS = "share.version";
+
+    /// Level 1 enables streams groups (KIP-1071).
+    public static final String STREAMS_GROUPS = "streams.version";
+
     /// metadata.version and kraft.version report the levels of Kafka 4.4, for tools that display them. Chronik's
     /// metadata format has its own feature; see [MetadataVersions].
     public static final Map<String, Range> SUPPORTED = Map.of(
@@ -37,6 +46,10 @@ public final class FeatureUpdates {
             new Range((short) 0, (short) 1, (short) 1),
             "metadata.version",
             new Range((short) 7, (short) 33, (short) 33),
+            SHARE_GROUPS,
+            new Range((short) 0, (short) 2, (short) 2),
+            STREAMS_GROUPS,
+            new Range((short) 0, (short) 1, (short) 1),
             TRANSACTIONS,
             new Range((short) 0, (short) 2, (short) 2));
 
@@ -48,10 +61,34 @@ public final class FeatureUpdates {
 
     /// The finalized level of `feature`.
     public static short level(ClusterImage image, String feature) {
+        if (awaitsFinalization(image, feature)) return 0;
         Range range = SUPPORTED.get(feature);
         Short set = image.features().get(feature);
         if (set != null) return set;
         return range == null ? 0 : range.defaultLevel();
+    }
+
+    /// @param subject of the error message, such as "A share group"
+    /// @throws UnsupportedVersionException if `feature` is at level 0, with the command that enables it
+    public static void requireEnabled(ClusterImage image, String feature, String subject) {
+        if (level(image, feature) > 0) return;
+        MetadataVersions.require(image, MetadataVersions.QUEUES, subject);
+        throw new UnsupportedVersionException(subject + " needs the feature " + feature + ", which is at level 0. Run"
+                + " `kafka-features upgrade --feature " + feature + "="
+                + requireNonNull(SUPPORTED.get(feature)).max() + "`.");
+    }
+
+    private static boolean awaitsFinalization(ClusterImage image, String feature) {
+        return (feature.equals(SHARE_GROUPS) || feature.equals(STREAMS_GROUPS))
+                && MetadataVersions.finalized(image) < MetadataVersions.QUEUES;
+    }
+
+    /// Scripts for Kafka 4.1 enable share groups by an upgrade to level 1. At a higher level it changes nothing.
+    private static boolean enablesSharesAgain(FeatureUpdateKey update, ClusterImage image) {
+        return update.feature().equals(SHARE_GROUPS)
+                && update.upgradeType() == UpgradeType.UPGRADE.code()
+                && update.maxVersionLevel() == 1
+                && level(image, SHARE_GROUPS) > 1;
     }
 
     /// `versions` are the metadata versions that this node can write.
@@ -61,14 +98,15 @@ public final class FeatureUpdates {
         List<Command> commands = new ArrayList<>();
         ApiError first = ApiError.NONE;
         for (FeatureUpdateKey update : request.featureUpdates()) {
-            ApiError error = check(update, image, versions);
+            boolean redundant = enablesSharesAgain(update, image);
+            ApiError error = redundant ? ApiError.NONE : check(update, image, versions);
             if (error.isFailure() && first.isSuccess()) first = error;
             response.results()
                     .add(new UpdatableFeatureResult()
                             .setFeature(update.feature())
                             .setErrorCode(error.error().code())
                             .setErrorMessage(error.message()));
-            if (error.isSuccess() && update.maxVersionLevel() != level(image, update.feature())) {
+            if (error.isSuccess() && !redundant && update.maxVersionLevel() != level(image, update.feature())) {
                 commands.add(new Command.SetFeature(update.feature(), update.maxVersionLevel()));
                 if (update.feature().equals(MetadataVersions.FEATURE)) {
                     commands.addAll(BalancingTriggers.onUpgrade(image, update.maxVersionLevel()));
@@ -93,6 +131,10 @@ public final class FeatureUpdates {
         if (level < range.min() || level > range.max()) {
             return invalid("Level " + level + " of feature " + update.feature() + " is not within [" + range.min()
                     + ", " + range.max() + "].");
+        }
+        if (level > 0 && awaitsFinalization(image, update.feature())) {
+            return invalid(
+                    MetadataVersions.notFinalized(image, MetadataVersions.QUEUES, "Feature " + update.feature()));
         }
         UpgradeType type = UpgradeType.fromCode(update.upgradeType());
         short present = level(image, update.feature());

@@ -57,7 +57,8 @@ public final class CreateTopics {
     private static final int COORDINATOR_PARTITIONS = 50;
     private static final Map<String, String> PARTITIONS_SETTINGS = Map.of(
             Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.num.partitions",
-            Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.num.partitions");
+            Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.num.partitions",
+            Topic.SHARE_GROUP_STATE_TOPIC_NAME, "share.coordinator.state.topic.num.partitions");
 
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;

@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
@@ -48,6 +49,27 @@ class FeatureUpdatesTest {
                 .isEqualTo(expected);
         assertThat(FeatureUpdates.level(Images.applied(ClusterImage.EMPTY, decision), feature))
                 .isEqualTo(after);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, 1, UPGRADE, INVALID_UPDATE_VERSION, 0",
+        "6, 1, UPGRADE, NONE, 2",
+        "6, 2, UPGRADE, NONE, 2",
+        "6, 1, SAFE_DOWNGRADE, NONE, 1",
+        "6, 0, SAFE_DOWNGRADE, NONE, 0"
+    })
+    void shareGroupsComeWithTheirMetadataVersion(
+            short metadataVersion, short level, UpgradeType type, Errors error, short levelAfter) {
+        ClusterImage image =
+                ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, metadataVersion));
+
+        var decision = FeatureUpdates.decide(
+                request(FeatureUpdates.SHARE_GROUPS, level, type), image, MetadataVersions.OF_THIS_RELEASE);
+        for (Command command : decision.commands()) image = image.apply(command);
+
+        assertThat(decision.reply().errorCode()).isEqualTo(error.code());
+        assertThat(FeatureUpdates.level(image, FeatureUpdates.SHARE_GROUPS)).isEqualTo(levelAfter);
     }
 
     @Test

@@ -3,12 +3,15 @@ package io.chronik.server.authorization.core;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.metadata.controller.configs.ShareGroupCheck;
 import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizedRequest;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.ResourcePermission;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -19,6 +22,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class ConfigAuthorization {
     private static final List<Permission> DESCRIBE = on(AclOperation.DESCRIBE_CONFIGS);
     private static final List<Permission> ALTER = on(AclOperation.ALTER_CONFIGS);
+    private static final Permission WRITE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.WRITE);
+    private static final List<Permission> ALTER_AND_WRITE = concat(ALTER, List.of(WRITE_TOPIC));
 
     private ConfigAuthorization() {}
 
@@ -55,6 +61,18 @@ final class ConfigAuthorization {
         };
     }
 
+    /// The node writes dead letters as itself, so whoever gives a group a dead-letter topic needs WRITE on that topic.
+    private static Errors checkAlter(
+            AuthorizedRequest<?, ?> request, byte type, String name, Stream<String> deadLetterTopics) {
+        ResourcePermission alter = permissionFor(ALTER, type, name);
+        Errors error = alter == null ? Errors.NONE : request.check(alter);
+        if (error != Errors.NONE || type != ConfigResource.Type.GROUP.id()) return error;
+        boolean allowed = deadLetterTopics
+                .filter(topic -> !topic.isBlank())
+                .allMatch(topic -> request.permissions().authorize(WRITE_TOPIC.on(topic.strip())));
+        return allowed ? Errors.NONE : WRITE_TOPIC.deniedError();
+    }
+
     private static ApiAuthorization<DescribeConfigsRequestData, DescribeConfigsResponseData> describe() {
         return ApiAuthorization.of(
                 ApiKeys.DESCRIBE_CONFIGS,
@@ -78,10 +96,16 @@ final class ConfigAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.ALTER_CONFIGS,
                 ClusterChanges.READER,
-                PermissionCheck.eachPart(
-                        ALTER,
+                PermissionCheck.eachPartChecked(
+                        ALTER_AND_WRITE,
                         AlterConfigsRequestData::resources,
-                        (part, _) -> permissionFor(ALTER, part.resourceType(), part.resourceName()),
+                        (part, request) -> checkAlter(
+                                request,
+                                part.resourceType(),
+                                part.resourceName(),
+                                part.configs().stream()
+                                        .filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC))
+                                        .flatMap(config -> Stream.ofNullable(config.value()))),
                         false,
                         (response, rejections) -> response.setResponses(concat(
                                 response.responses(),
@@ -99,10 +123,17 @@ final class ConfigAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                 ClusterChanges.READER,
-                PermissionCheck.eachPart(
-                        ALTER,
+                PermissionCheck.eachPartChecked(
+                        ALTER_AND_WRITE,
                         IncrementalAlterConfigsRequestData::resources,
-                        (part, _) -> permissionFor(ALTER, part.resourceType(), part.resourceName()),
+                        (part, request) -> checkAlter(
+                                request,
+                                part.resourceType(),
+                                part.resourceName(),
+                                part.configs().stream()
+                                        .filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC)
+                                                && config.configOperation() != AlterConfigOp.OpType.DELETE.id())
+                                        .flatMap(config -> Stream.ofNullable(config.value()))),
                         false,
                         (response, rejections) -> response.setResponses(concat(
                                 response.responses(),
