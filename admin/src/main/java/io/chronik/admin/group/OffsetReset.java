@@ -47,18 +47,26 @@ public record OffsetReset(Admin admin, String group) {
         Map<TopicPartition, OffsetAndMetadata> commits = commits();
         Map<TopicPartition, Long> committed = new HashMap<>();
         commits.forEach((partition, at) -> committed.put(partition, at.offset()));
-        List<TopicPartition> partitions = partitions(arguments, committed);
+        if (!(target instanceof ResetTarget.Undo)) return planFrom(committed, committed.keySet(), target, arguments);
+        if (!arguments.isEmpty()) throw new Failure("undo applies to the whole reset and cannot be limited to a topic");
+        var _ = partitions(arguments, committed.keySet()); // Reports a missing group.
+        return ResetMark.undo(commits)
+                .orElseThrow(() -> new Failure(
+                        "group " + group + " has no reset to undo, or has committed offsets since the reset"));
+    }
+
+    /// Plans a reset other than an undo from the `current` offsets. With no `arguments`, it covers `all`.
+    public List<Move> planFrom(
+            Map<TopicPartition, Long> current,
+            Set<TopicPartition> all,
+            ResetTarget target,
+            List<PartitionsArgument> arguments) {
+        List<TopicPartition> partitions = partitions(arguments, all);
         Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
         return switch (target) {
-            case ResetTarget.Place(StartPoint point) -> moves(committed, offsets.of(point, partitions));
-            case ResetTarget.Shift(long by) -> moves(committed, shifted(offsets, partitions, committed, by));
-            case ResetTarget.Undo() -> {
-                if (!arguments.isEmpty())
-                    throw new Failure("undo applies to the whole reset and cannot be limited to a topic");
-                yield ResetMark.undo(commits)
-                        .orElseThrow(() -> new Failure(
-                                "group " + group + " has no reset to undo, or has committed offsets since the reset"));
-            }
+            case ResetTarget.Place(StartPoint point) -> moves(current, offsets.of(point, partitions));
+            case ResetTarget.Shift(long by) -> moves(current, shifted(offsets, partitions, current, by));
+            case ResetTarget.Undo() -> throw new IllegalArgumentException("an undo has no plan of this kind");
         };
     }
 
@@ -111,10 +119,10 @@ public record OffsetReset(Admin admin, String group) {
         }
     }
 
-    private List<TopicPartition> partitions(List<PartitionsArgument> arguments, Map<TopicPartition, Long> committed) {
+    private List<TopicPartition> partitions(List<PartitionsArgument> arguments, Set<TopicPartition> all) {
         TreeSet<TopicPartition> partitions = new TreeSet<>(GroupDetails.BY_NAME);
         if (arguments.isEmpty()) {
-            partitions.addAll(committed.keySet());
+            partitions.addAll(all);
         } else {
             partitions.addAll(existing(arguments));
         }

@@ -1,0 +1,48 @@
+package io.chronik.admin.group;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.NotFound;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+
+/// Tells share and streams groups from consumer groups, which have different requests. It asks the groups'
+/// coordinators, because ListGroups would wait for every node.
+public final class GroupTypes {
+    private GroupTypes() {}
+
+    public static GroupType of(Admin admin, String name) {
+        return AdminResults.resultFor(name, of(admin, List.of(name)));
+    }
+
+    /// `SHARE`, `STREAMS` or `CONSUMER` for each name. `CONSUMER` also stands for a classic group, and for one that
+    /// is missing or that the user may not describe; the next request reports that.
+    public static Map<String, GroupType> of(Admin admin, Collection<String> names) {
+        var share = admin.describeShareGroups(names).describedGroups();
+        var streams = admin.describeStreamsGroups(names).describedGroups();
+        Map<String, GroupType> types = new HashMap<>();
+        for (String name : names) {
+            if (exists(AdminResults.resultFor(name, share))) types.put(name, GroupType.SHARE);
+            else if (exists(AdminResults.resultFor(name, streams))) types.put(name, GroupType.STREAMS);
+            else types.put(name, GroupType.CONSUMER);
+        }
+        return types;
+    }
+
+    /// Topics are authorized only after the group was found.
+    private static boolean exists(Future<?> description) {
+        try {
+            AdminResults.await(description);
+            return true;
+        } catch (Failure e) {
+            if (!NotFound.isErrorResponse(e.getCause())) throw e;
+            return e.getCause() instanceof TopicAuthorizationException;
+        }
+    }
+}
