@@ -113,17 +113,20 @@ final class CompletionWords {
         };
     }
 
-    /// The broker or topic settings that an option with a `KEY` label accepts. Such an option is recognized by the
-    /// word "setting" in its description, which options for client properties do not have.
+    /// The broker, topic or group settings that an option with a `KEY` label accepts. Such an option is recognized by
+    /// the word "setting" in its description, which options for client properties do not have.
     private static String settings(ArgSpec argument, String end) {
         String description = String.join(" ", argument.description());
         if (!description.toLowerCase(java.util.Locale.ROOT).contains("setting")) {
             return "";
         }
-        String command = argument.command().name();
-        boolean ofNode = command.equals("start") || command.equals("cluster");
+        ConfigResource.Type type = switch (argument.command().name()) {
+            case "start", "cluster" -> ConfigResource.Type.BROKER;
+            case "config" -> ConfigResource.Type.GROUP;
+            default -> ConfigResource.Type.TOPIC;
+        };
         return new KafkaConfigCatalog()
-                .keys(ofNode ? ConfigResource.Type.BROKER : ConfigResource.Type.TOPIC).stream()
+                .keys(type).stream()
                         .filter(ConfigKey::honoured)
                         .map(key -> key.name() + end)
                         .collect(Collectors.joining(" "));

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik group`.
 @Command(
         name = "group",
-        description = "List, describe, reset and delete consumer groups.",
+        description = "List, describe, configure, reset and delete consumer, share and streams groups.",
         footer = {
             "",
             "Examples:",
@@ -15,6 +15,12 @@ import picocli.CommandLine.Command;
         })
 public final class GroupCommand extends CommandGroup {
     public GroupCommand() {
-        super(new GroupList(), new GroupDescribe(), new GroupTimeline(), new GroupReset(), new GroupDelete());
+        super(
+                new GroupList(),
+                new GroupDescribe(),
+                new GroupConfigure(),
+                new GroupTimeline(),
+                new GroupReset(),
+                new GroupDelete());
     }
 }

@@ -1,10 +1,14 @@
 package io.chronik.cli.group;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.NotFound;
+import io.chronik.admin.group.GroupTypes;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.GroupType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -13,11 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = {"Delete consumer groups and their committed offsets.", "The groups must have no active members."
-        },
+        description = {"Delete groups and their offsets.", "The groups must have no active members."},
         footer = {"", "Examples:", "  chronik group delete billing", "  chronik group delete a b --dry-run"})
 final class GroupDelete extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group IDs.")
+    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Group IDs.")
     private List<String> names = List.of();
 
     @Option(names = "--dry-run", description = "Show which groups would be deleted, without deleting them.")
@@ -28,7 +31,12 @@ final class GroupDelete extends ClientCommand {
         List<String> groups = names.stream().distinct().toList();
         ItemResults results = new ItemResults(admin, NotFound.Kind.group);
         if (dryRun) {
-            results.awaitAll(groups, admin.describeConsumerGroups(groups).describedGroups(), "would be deleted");
+            var described = admin.describeConsumerGroups(groups).describedGroups();
+            Map<String, GroupType> types = GroupTypes.of(admin, groups);
+            for (String group : groups) {
+                if (types.get(group) == GroupType.SHARE) results.ok(group, "would be deleted");
+                else results.await(group, AdminResults.resultFor(group, described), "would be deleted");
+            }
         } else {
             results.awaitAll(groups, admin.deleteConsumerGroups(groups).deletedGroups(), "ok");
         }

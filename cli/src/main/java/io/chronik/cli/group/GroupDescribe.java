@@ -4,16 +4,26 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.NotFound;
+import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
+import io.chronik.admin.group.GroupTypes;
+import io.chronik.admin.share.ShareGroupDetails;
+import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Fields;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.common.GroupType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,20 +31,50 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "describe",
         description = {
-            "Show the state, members, committed offsets and lag of consumer groups.",
-            "Lag is shown in records and in seconds."
+            "Show the state, members, offsets and lag of groups.",
+            "Lag is shown in records and in seconds. For a share group, it shows how many records are waiting, in"
+                    + " flight, backing off, delayed and dead, and which member holds which records."
         },
         footer = {"", "Examples:", "  chronik group describe billing", "  chronik group describe billing -o json"})
 final class GroupDescribe extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group IDs.")
+    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Group IDs.")
     private List<String> names = List.of();
 
     @Override
     protected int run(Admin admin) {
-        var responses = admin.describeConsumerGroups(names).describedGroups();
-        List<ConsumerGroupDescription> found = new ArrayList<>();
-        boolean failed = false;
-        for (String name : names.stream().distinct().toList()) {
+        List<String> groups = names.stream().distinct().toList();
+        Map<Boolean, List<String>> byIsShare = partition(admin, groups);
+        List<String> shareNames = byIsShare.getOrDefault(true, List.of());
+        List<String> consumerNames = byIsShare.getOrDefault(false, List.of());
+        List<ConsumerGroupDescription> consumers = found(
+                admin,
+                consumerNames,
+                admin.describeConsumerGroups(consumerNames).describedGroups());
+        List<ShareGroupDescription> shares =
+                found(admin, shareNames, admin.describeShareGroups(shareNames).describedGroups());
+        Map<String, Object> properties = connection.clientProperties();
+        try (NodeClient nodeClient = new NodeClient(properties);
+                ExtensionClient extensions = new ExtensionClient(properties)) {
+            List<GroupDetails> lags = new GroupReader(admin, nodeClient, connection.timeoutMs()).details(consumers);
+            List<ShareGroupDetails> queues =
+                    new ShareGroupReader(nodeClient, extensions).details(shares, ShareGroupReader.ALL_HOLDS);
+            output.show(Stream.concat(lags.stream(), queues.stream()).toList(), out -> {
+                lags.forEach(group -> print(group, out));
+                queues.forEach(group -> new ShareGroupText(group, System.currentTimeMillis(), out).print());
+            });
+        }
+        return consumers.size() + shares.size() < groups.size() ? 1 : 0;
+    }
+
+    private static Map<Boolean, List<String>> partition(Admin admin, List<String> groups) {
+        Map<String, GroupType> types = GroupTypes.of(admin, groups);
+        return groups.stream().collect(Collectors.partitioningBy(group -> types.get(group) == GroupType.SHARE));
+    }
+
+    /// Warns about each group that the cluster does not describe.
+    private <T> List<T> found(Admin admin, List<String> groups, Map<String, ? extends Future<T>> responses) {
+        List<T> found = new ArrayList<>();
+        for (String name : groups) {
             try {
                 found.add(AdminResults.await(AdminResults.resultFor(name, responses)));
             } catch (Failure e) {
@@ -42,14 +82,9 @@ final class GroupDescribe extends ClientCommand {
                     throw e;
                 }
                 output.warn(NotFound.reason(admin, NotFound.Kind.group, name, e.getCause()));
-                failed = true;
             }
         }
-        try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
-            List<GroupDetails> groups = new GroupReader(admin, nodeClient, connection.timeoutMs()).details(found);
-            output.show(groups, out -> groups.forEach(group -> print(group, out)));
-        }
-        return failed ? 1 : 0;
+        return found;
     }
 
     private static void print(GroupDetails group, PrintWriter out) {

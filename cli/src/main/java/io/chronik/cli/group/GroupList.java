@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List consumer groups.",
+        description = "List consumer, share and streams groups.",
         footer = {"", "Examples:", "  chronik group list", "  chronik group list 'billing.*' -o json"})
 final class GroupList extends ClientCommand {
     /// One line of the list.

@@ -1,14 +1,18 @@
 package io.chronik.cli.group;
 
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.StartPoint;
+import io.chronik.admin.group.GroupTypes;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
+import io.chronik.admin.share.ShareOffsetReset;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.Table;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.GroupType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,7 +21,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset",
         aliases = {"seek", "reset-offsets"},
-        description = {"Reset a consumer group's committed offsets.", "The group must have no active members."},
+        description = {
+            "Reset a consumer group's committed offsets, or a share group's start offsets.",
+            "The group must have no active members. A share group delivers every record from its new start offset"
+                    + " again, and its reset cannot be undone."
+        },
         footer = {
             "",
             "Examples:",
@@ -29,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  chronik group reset billing --to undo                undo the last reset",
         })
 final class GroupReset extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", description = "The consumer group ID.")
+    @Parameters(paramLabel = "GROUP", description = "The group ID.")
     private String group = "";
 
     @Option(
@@ -50,6 +58,9 @@ final class GroupReset extends ClientCommand {
                     + " with a committed offset).")
     private List<PartitionsArgument> arguments = List.of();
 
+    @Option(names = "--share", description = "If the group does not exist, create it as a share group.")
+    private boolean share;
+
     @Option(names = "--dry-run", description = "Show the new offsets without committing them.")
     private boolean dryRun;
 
@@ -64,9 +75,8 @@ final class GroupReset extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        OffsetReset reset = new OffsetReset(admin, group);
-        List<OffsetReset.Move> moves = reset.plan(target, arguments);
-        if (!dryRun) reset.apply(moves);
+        List<OffsetReset.Move> moves =
+                share || GroupTypes.of(admin, group) == GroupType.SHARE ? resetShareGroup(admin) : reset(admin);
         Table table = new Table("TOPIC", "PARTITION", "PRIOR-OFFSET", "CURRENT-OFFSET", "READ-AGAIN", "SKIPPED");
         moves.forEach(move ->
                 table.row(move.topic(), move.partition(), move.from(), move.to(), move.readAgain(), move.skipped()));
@@ -75,5 +85,21 @@ final class GroupReset extends ClientCommand {
             if (dryRun) out.println("Dry run: no offsets were changed.");
         });
         return 0;
+    }
+
+    private List<OffsetReset.Move> reset(Admin admin) {
+        OffsetReset reset = new OffsetReset(admin, group);
+        List<OffsetReset.Move> moves = reset.plan(target, arguments);
+        if (!dryRun) reset.apply(moves);
+        return moves;
+    }
+
+    private List<OffsetReset.Move> resetShareGroup(Admin admin) {
+        try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
+            ShareOffsetReset reset = new ShareOffsetReset(admin, nodeClient, group);
+            List<OffsetReset.Move> moves = reset.plan(target, arguments);
+            if (!dryRun) reset.apply(moves);
+            return moves;
+        }
     }
 }

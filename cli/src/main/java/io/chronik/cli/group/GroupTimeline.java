@@ -4,11 +4,13 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
+import io.chronik.admin.group.GroupTypes;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.GroupType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,6 +28,10 @@ final class GroupTimeline extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
+        if (GroupTypes.of(admin, group) == GroupType.SHARE) {
+            throw new Failure("group " + group + " is a share group, which has no timeline; `chronik group describe`"
+                    + " shows its members");
+        }
         try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
             List<GroupHistory.Event> events = GroupHistory.of(nodeClient, GroupReader.named(admin, group))
                     .orElseThrow(() -> new Failure(

@@ -1,5 +1,5 @@
-/// `chronik group`: list, describe, reset and delete consumer groups, and show their timeline. The logic is in
-/// `io.chronik.admin.group`. [GroupCommand] lists the subcommands.
+/// `chronik group`: list, describe, configure, reset and delete groups, and show their timeline. The logic is in
+/// `io.chronik.admin.group` and `io.chronik.admin.share`. [GroupCommand] lists the subcommands.
 @NullMarked
 package io.chronik.cli.group;
 

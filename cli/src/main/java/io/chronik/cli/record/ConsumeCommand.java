@@ -19,9 +19,11 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// `chronik consume`. By default it assigns the partitions itself, starts at `--from` and commits nothing. With
-/// `-g` it joins a consumer group and commits what it has printed.
+/// `-g` it joins a consumer group and commits what it has printed, and with `--share` a share group.
 @Command(
         name = "consume",
         description = {
@@ -54,6 +56,8 @@ import picocli.CommandLine.Spec;
             "  chronik consume orders --from @2026-11-23T10:00:00Z -p 0,2",
             "  chronik consume orders -e --filter 'value.status=paid OR declined'",
             "  chronik consume orders -g billing -o text    as a member of a group, values only",
+            "  chronik consume jobs --share -g workers      take records from a queue",
+            "  chronik consume jobs --share -g workers -n 1 --ack reject",
             "  chronik consume orders -e -f '%%t [%%p] %%o %%k: %%s\\n'",
         })
 public final class ConsumeCommand implements Callable<Integer> {
@@ -61,6 +65,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     enum Isolation {
         read_uncommitted,
         read_committed
+    }
+
+    /// What a share consumer does with a record that it has printed.
+    enum Acknowledgement {
+        accept,
+        release,
+        reject
     }
 
     /// The ways to print a record.
@@ -92,19 +103,21 @@ public final class ConsumeCommand implements Callable<Integer> {
                 "Where to start (default: ${DEFAULT-VALUE}). -N is N records before the end of each"
                         + " partition. @timestamp is milliseconds since the epoch, 2026-11-23,"
                         + " 2026-11-23T10:00:00Z or @-90m. With -g, only start and end are allowed, and they apply"
-                        + " to partitions without a committed offset."
+                        + " to partitions without a committed offset. With --share, it applies only if the group"
+                        + " does not exist yet."
             })
     private StartPoint from = new StartPoint.Start();
 
     @Option(
-            names = {"-n", "--num"},
+            names = {"-n", "--num", "--max-messages"},
             paramLabel = "COUNT",
             description = "Exit after this many records.")
     private long count = Long.MAX_VALUE;
 
     @Option(
             names = {"-e", "--exit-at-end"},
-            description = "Exit after reaching the end offsets that the partitions had when the command started.")
+            description = "Exit after reaching the end offsets that the partitions had when the command started."
+                    + " With --share, also exit when no record can be delivered now.")
     private boolean exitAtEnd;
 
     @Option(
@@ -112,6 +125,20 @@ public final class ConsumeCommand implements Callable<Integer> {
             paramLabel = "GROUP",
             description = "Consume as a member of this consumer group, and commit the offsets of printed records.")
     private @Nullable String group;
+
+    @Option(
+            names = "--share",
+            description = "Consume the topics as a queue: -g names a share group, and each record is acknowledged"
+                    + " once it is printed. Records that were fetched but not printed are released.")
+    private boolean share;
+
+    @Option(
+            names = "--ack",
+            paramLabel = "accept|release|reject",
+            defaultValue = "accept",
+            description = "How --share acknowledges a printed record: as done, to be delivered again, or as a dead"
+                    + " letter (default: ${DEFAULT-VALUE}).")
+    private Acknowledgement acknowledgement = Acknowledgement.accept;
 
     @Option(
             names = {"--group-protocol"},
@@ -172,6 +199,9 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         RecordSelection selection = new RecordSelection(parsedFilter(), this::printHint);
         RecordPrinter printer = new RecordPrinter(rendering(), Terminal.OUT.stream());
+        if (share && group != null) {
+            return consumeQueue(group, printer) ? 0 : 1;
+        }
         Map<String, Object> properties = properties();
         try (Admin admin = Admin.create(properties)) {
             List<TopicPartition> selected = selectPartitions(admin);
@@ -190,6 +220,20 @@ public final class ConsumeCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private boolean consumeQueue(String shareGroup, RecordPrinter printer) {
+        Map<String, Object> properties = connection.clientProperties();
+        AcknowledgeType type = AcknowledgeType.valueOf(acknowledgement.name().toUpperCase(Locale.ROOT));
+        try (Admin admin = Admin.create(properties);
+                RegistryConnection registry = new RegistryConnection(properties)) {
+            var queue = new ShareConsumption(admin, properties, shareGroup, selectPartitions(admin), this::warn);
+            queue.prepare(isGiven("--from") ? Optional.of(from) : Optional.empty());
+            return queue.run(
+                    count,
+                    exitAtEnd,
+                    consumer -> new ShareConsumeLoop(consumer, decoder(registry), printer, type, count, this::warn));
+        }
     }
 
     private Filter parsedFilter() {
@@ -219,16 +263,41 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
+        if (share) {
+            checkShareOptions();
+        } else if (isGiven("--ack")) {
+            throw usage("--ack applies only to --share");
+        }
         if (group != null && !partitions.isEmpty()) {
             throw usage("-g and -p cannot be combined, because the consumer group assigns the partitions");
         }
-        if (group != null && !(from instanceof StartPoint.Start || from instanceof StartPoint.End)) {
+        if (group != null && !share && !(from instanceof StartPoint.Start || from instanceof StartPoint.End)) {
             throw usage("with -g, --from must be start or end; use `chronik group reset` to move the group to"
                     + " another position");
         }
         if (count < 0) {
             throw usage("-n must not be negative");
         }
+    }
+
+    private void checkShareOptions() {
+        if (group == null || group.isBlank()) {
+            throw usage("--share needs the name of a share group; pass -g GROUP");
+        }
+        rejectWithShare("--partitions", "the group assigns the partitions");
+        rejectWithShare("--filter", "the group would lose the records that do not match");
+        rejectWithShare("--group-protocol", "share groups have only one protocol");
+        rejectWithShare(
+                "--isolation",
+                "the isolation level belongs to the group; set share.isolation.level with `chronik group config`");
+    }
+
+    private void rejectWithShare(String option, String reason) {
+        if (isGiven(option)) throw usage("--share and " + option + " cannot be combined, because " + reason);
+    }
+
+    private boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private ParameterException usage(String message) {

@@ -42,7 +42,8 @@ final class ConsumeDecoder {
                 key.isPresent() ? key.get().json().getBytes(UTF_8) : record.key(),
                 value.isPresent() ? value.get().json().getBytes(UTF_8) : record.value(),
                 record.headers(),
-                record.leaderEpoch());
+                record.leaderEpoch(),
+                record.deliveryCount());
         return new ShownRecord(readable, key.map(Decoded.AsJson::schema), value.map(Decoded.AsJson::schema));
     }
 

@@ -7,8 +7,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -22,7 +20,6 @@ import org.apache.kafka.common.errors.WakeupException;
 /// receives a signal. Then it leaves the consumer group cleanly.
 final class ConsumeLoop {
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final long LEAVE_TIMEOUT_MS = 5_000;
 
     private final Consumer<byte[], byte[]> consumer;
     private final ConsumeDecoder decoder;
@@ -64,9 +61,7 @@ final class ConsumeLoop {
     }
 
     private void run(boolean commits) {
-        CountDownLatch left = new CountDownLatch(1);
-        Thread stopper = new Thread(() -> stop(left), "stop");
-        Runtime.getRuntime().addShutdownHook(stopper);
+        StopSignal signal = new StopSignal(consumer::wakeup);
         try {
             while (!isDone()) {
                 poll(commits);
@@ -78,8 +73,7 @@ final class ConsumeLoop {
             throw new Failure(AdminResults.reason(e), e);
         } finally {
             close(commits);
-            left.countDown();
-            removeHook(stopper);
+            signal.close();
         }
     }
 
@@ -129,25 +123,5 @@ final class ConsumeLoop {
             outputClosed = true;
         }
         return next;
-    }
-
-    /// Runs in the shutdown hook, and lets the loop leave the group before the process exits.
-    private void stop(CountDownLatch left) {
-        consumer.wakeup();
-        try {
-            if (!left.await(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                return;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void removeHook(Thread stopper) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(stopper);
-        } catch (IllegalStateException e) {
-            // The process is stopping already.
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
@@ -11,11 +12,14 @@ import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Spec;
             "  echo hello | chronik produce greetings",
             "  printf 'k1:v1\\nk2:v2\\n' | chronik produce greetings -K :",
             "  chronik produce logs -H host=web1 -z zstd -q < access.log",
+            "  echo remind | chronik produce jobs --delay 10m         due for share groups in ten minutes",
             "  echo '{\"id\":1}' | chronik produce orders --schema      encode with the subject orders-value",
             "",
             "Exits with 1 if any record was not acknowledged.",
@@ -90,6 +95,15 @@ public final class ProduceCommand implements Callable<Integer> {
             paramLabel = "NAME=VALUE",
             description = "Add this header to every record. Can be repeated, also with the same name.")
     private List<String> headers = List.of();
+
+    @Option(
+            names = "--delay",
+            paramLabel = "DURATION",
+            converter = Converters.ToDuration.class,
+            description = "Make each record due after this time, such as 90s or 2h, with the header " + DueHeader.NAME
+                    + ". Share groups with chronik.share.delay.enable=true hold it back until then; all other"
+                    + " consumers get it at once.")
+    private @Nullable Duration delay;
 
     @Option(
             names = {"-p", "--partition"},
@@ -143,7 +157,7 @@ public final class ProduceCommand implements Callable<Integer> {
         if (encoding.encodesKeys() && key == null && keyDelimiter.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "a key schema needs keys; pass -K or -k");
         }
-        List<Header> parsedHeaders = parseHeaders(headers);
+        Supplier<List<Header>> parsedHeaders = headersOfRecord();
         ProduceReport report = new ProduceReport(output, quiet);
         Failure stopped = null;
         long firstNonUtf8Line = 0;
@@ -177,13 +191,26 @@ public final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
+    private Supplier<List<Header>> headersOfRecord() {
+        List<Header> given = parseHeaders(headers);
+        if (delay == null) return () -> given;
+        if (given.stream().anyMatch(header -> header.key().equals(DueHeader.NAME))) {
+            throw new ParameterException(spec.commandLine(), "pass either --delay or -H " + DueHeader.NAME);
+        }
+        DueHeader due = new DueHeader(delay);
+        try (Admin admin = connection.admin()) {
+            due.checkRetention(admin, topic);
+        }
+        return () -> due.addedTo(given, System.currentTimeMillis());
+    }
+
     /// Sends records until the input ends. Returns a failure such as a malformed line instead of throwing it, so
     /// that the earlier records are still completed and reported.
     private @Nullable Failure sendAll(
             Producer<byte[], byte[]> producer,
             RecordReader reader,
             LineEncoder encoder,
-            List<Header> headers,
+            Supplier<List<Header>> headers,
             ProduceReport report) {
         try {
             for (Optional<RecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
@@ -193,7 +220,10 @@ public final class ProduceCommand implements Callable<Integer> {
                     continue;
                 }
                 report.onSent();
-                send(producer, new ProducerRecord<>(topic, partition, record.key(), record.value(), headers), report);
+                send(
+                        producer,
+                        new ProducerRecord<>(topic, partition, record.key(), record.value(), headers.get()),
+                        report);
                 if (report.failed() > 0) {
                     return null;
                 }

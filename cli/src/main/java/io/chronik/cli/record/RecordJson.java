@@ -40,6 +40,7 @@ final class RecordJson {
         });
         fields.put("headers", headers);
         record.leaderEpoch().ifPresent(epoch -> fields.put("leaderEpoch", epoch));
+        record.deliveryCount().ifPresent(count -> fields.put("deliveryCount", count));
         return Json.line(fields);
     }
 
