@@ -6,6 +6,7 @@ import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
+import io.chronik.console.api.ShareGroupRoutes;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
 import io.chronik.console.api.TrashRoutes;
@@ -42,6 +43,7 @@ final class ConsoleApi {
                                         () -> node.get().node().metrics().producedBytes())
                                 .routes(),
                         new GroupRoutes(clients).routes(),
+                        new ShareGroupRoutes(clients).routes(),
                         new SubjectRoutes(clients).routes(),
                         new VersionRoutes(clients).routes(),
                         new SchemaUsageRoutes(clients).routes(),

@@ -25,6 +25,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/topics",
             "/v1/trash",
             "/v1/groups",
+            "/v1/share-groups",
             "/v1/transactions",
             "/v1/links",
             "/v1/security",

@@ -4,32 +4,38 @@ import static io.chronik.server.http.AccessLevel.READ;
 import static io.chronik.server.http.AccessLevel.WRITE;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.admin.group.GroupConfig;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
+import io.chronik.admin.group.GroupTypes;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
 import io.chronik.admin.group.TopicGroups;
+import io.chronik.admin.share.ShareOffsetReset;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.http.Call;
 import io.chronik.server.http.Parameter;
 import io.chronik.server.http.Route;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.acl.AclOperation;
 
-/// Consumer groups: their lag, their timeline, and offset resets.
+/// The lag and timeline of consumer groups, and the settings, offset resets and deletion of groups of any type.
 public record GroupRoutes(ClientPool clients) {
     /// The time for reading the records whose age is a group's lag in seconds.
     private static final long READ_BUDGET_MS = 1_000;
 
-    private static final Parameter GROUP =
-            Parameter.text("group", "The group id.").required();
+    static final Parameter GROUP = Parameter.text("group", "The group id.").required();
     private static final List<Parameter> RESET = List.of(
             GROUP,
             Parameter.text("to", "The target: `start`, `end`, `undo`, an offset, `shift:N` or `@TIME`.")
@@ -48,6 +54,9 @@ public record GroupRoutes(ClientPool clients) {
 
     private record ResetPlan(List<OffsetReset.Move> moves) {}
 
+    /// `type` is `Share`, `Streams`, or `Consumer` for any other group and for a missing one.
+    private record GroupKind(String type) {}
+
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/groups", READ, "Lists consumer groups with their lag.")
@@ -60,6 +69,21 @@ public record GroupRoutes(ClientPool clients) {
                 Route.get("/v1/groups/{group}", READ, "Describes a group, with its timeline and lag history.")
                         .with(GROUP)
                         .json(GroupView.class, this::describe),
+                Route.get("/v1/groups/{group}/type", READ, "Tells a share or streams group from a consumer group.")
+                        .with(GROUP)
+                        .json(GroupKind.class, call -> new GroupKind(type(call).toString())),
+                Route.get("/v1/groups/{group}/configs", READ, "Lists the settings of a group.")
+                        .with(GROUP)
+                        .jsonArray(GroupConfig.Setting.class, this::settings),
+                Route.patch("/v1/groups/{group}/configs", WRITE, "Changes the settings of a group.")
+                        .with(
+                                GROUP,
+                                Parameter.of(
+                                                "configs",
+                                                Parameter.Type.SETTINGS,
+                                                "Settings by name. Null restores the default.")
+                                        .required())
+                        .action(this::alter),
                 Route.delete("/v1/groups/{group}", WRITE, "Deletes a group and its committed offsets.")
                         .with(GROUP)
                         .action(this::delete),
@@ -104,6 +128,25 @@ public record GroupRoutes(ClientPool clients) {
                 call, client -> new GroupReader(clients.admin(call), client, READ_BUDGET_MS).details(groups));
     }
 
+    private GroupType type(Call call) {
+        return GroupTypes.of(clients.admin(call), call.parameters().text("group"));
+    }
+
+    private GroupConfig config(Call call) {
+        return new GroupConfig(clients.admin(call), call.parameters().text("group"));
+    }
+
+    private List<GroupConfig.Setting> settings(Call call) {
+        return config(call).settings(type(call));
+    }
+
+    private void alter(Call call) {
+        Map<String, Optional<String>> values =
+                call.parameters().object("configs").fields();
+        if (values.isEmpty()) throw new Failure("nothing to change; specify configs");
+        AdminResults.await(config(call).alter(values, false));
+    }
+
     private void delete(Call call) {
         AdminResults.await(clients.admin(call)
                 .deleteConsumerGroups(List.of(call.parameters().text("group")))
@@ -112,11 +155,21 @@ public record GroupRoutes(ClientPool clients) {
 
     private ResetPlan reset(Call call, boolean applies) {
         JsonObject parameters = call.parameters();
-        OffsetReset reset = new OffsetReset(clients.admin(call), parameters.text("group"));
-        List<OffsetReset.Move> moves = reset.plan(
-                Call.parsed(parameters.text("to"), text -> ResetTarget.parse(text, Instant.now())),
+        String group = parameters.text("group");
+        ResetTarget target = Call.parsed(parameters.text("to"), text -> ResetTarget.parse(text, Instant.now()));
+        List<PartitionsArgument> arguments =
                 parameters.find("topic").map(text -> Call.parsed(text, PartitionsArgument::parse)).stream()
-                        .toList());
+                        .toList();
+        if (type(call) == GroupType.SHARE) {
+            return clients.withNodeClient(call, client -> {
+                ShareOffsetReset reset = new ShareOffsetReset(clients.admin(call), client, group);
+                List<OffsetReset.Move> moves = reset.plan(target, arguments);
+                if (applies) reset.apply(moves);
+                return new ResetPlan(moves);
+            });
+        }
+        OffsetReset reset = new OffsetReset(clients.admin(call), group);
+        List<OffsetReset.Move> moves = reset.plan(target, arguments);
         if (applies) reset.apply(moves);
         return new ResetPlan(moves);
     }

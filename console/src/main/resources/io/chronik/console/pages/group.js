@@ -23,7 +23,7 @@ import { TIME_LAG, Trend } from "./lag.js";
 
 const { a, div, h1, h2 } = tags;
 const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn" };
-const PARTITION = [
+export const PARTITION = [
   ["Topic", ({ topic }) => topic, "wrap"],
   ["Partition", ({ partition }) => partition, "number"],
 ];
@@ -39,7 +39,7 @@ const TARGETS = [
 ];
 
 /** Links to the record that a consumer reads next from this offset. */
-const OffsetLink = ({ topic, partition }, offset) =>
+export const OffsetLink = ({ topic, partition }, offset) =>
   offset === null
     ? "–"
     : a({ href: href(["topics", topic], { partition, from: "offset", at: offset }) }, count(offset));
@@ -62,10 +62,12 @@ function Preview({ moves }) {
   ];
 }
 
-const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
+export const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
   const path = pathOf("group", group.group, "/reset");
   const preview = useData(to && withQuery(path, { to, topic }));
   const target = TARGETS.find(({ sign }) => to.startsWith(sign));
+  const isShare = group.type === "Share";
+  const targets = TARGETS.filter(({ sign }) => !isShare || sign !== "undo");
   const first = ({ sign, example = "" }) => sign + example;
   const places = new Map([
     ["", "All"],
@@ -85,7 +87,7 @@ const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
     Row(
       Choice(
         "To",
-        TARGETS.map((each) => [first(each), each.title]),
+        targets.map((each) => [first(each), each.title]),
         { value: first(target), onChange: (event) => amend({ to: event.target.value }) },
       ),
       target.field &&
@@ -97,6 +99,7 @@ const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
       Choice("Partitions", [...places], { value: topic ?? "", onChange: (event) => amend({ on: event.target.value }) }),
     ),
     to && Loaded(preview, Preview),
+    isShare && Soft("The group forgets which records it has finished above the new offsets. This cannot be undone."),
     allowed.disabled && Notice("warn", allowed.title),
     group.members > 0 &&
       Notice(
@@ -142,6 +145,18 @@ const Timeline = (name, events) => [
   Command(chronik("group timeline", name)),
 ];
 
+export const GroupDeletion = (name, consequence) =>
+  Deletion(
+    {
+      noun: "group",
+      name,
+      act: () => change("DELETE", pathOf("group", name)),
+      then: () => href(["groups"]),
+      command: chronik("group delete", name),
+    },
+    Soft(consequence),
+  );
+
 export const Group = view(({ name, query, session }) => {
   const loaded = useData(pathOf("group", name));
   const { data } = loaded;
@@ -172,16 +187,6 @@ export const Group = view(({ name, query, session }) => {
       Timeline(name, timeline),
       query.do === "reset" && Reset({ group, query, allowed: needs(session, "READ", may) }),
     ]),
-    query.do === "delete" &&
-      Deletion(
-        {
-          noun: "group",
-          name,
-          act: () => change("DELETE", pathOf("group", name)),
-          then: () => href(["groups"]),
-          command: chronik("group delete", name),
-        },
-        Soft("This deletes the committed offsets of the group."),
-      ),
+    query.do === "delete" && GroupDeletion(name, "This deletes the committed offsets of the group."),
   );
 });

@@ -8,9 +8,10 @@ import { GroupLink, TIME_LAG } from "./lag.js";
 import { MirrorNotice } from "./link-parts.js";
 import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
+import { GroupTables } from "./queue-parts.js";
+import { Settings } from "./settings.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
-import { Settings } from "./topic-settings.js";
 
 const { a, h1 } = tags;
 
@@ -49,33 +50,41 @@ const Partitions = ({ name, query, session, size, topic: { partitions, may } }) 
     query.do === "grow" && MorePartitions({ name, now: partitions.length }),
   );
 
+const ConsumerGroupTable = (groups) =>
+  Table(
+    "Consumer groups",
+    groups,
+    [
+      ["Name", GroupLink, "wrap"],
+      ["State", ({ state }) => state],
+      counted("Members", "members"),
+      counted("Partitions", "partitions"),
+      counted("Lag", "lag"),
+      TIME_LAG,
+    ],
+    { empty: "No group that you are authorized to see has a member or a committed offset on this topic." },
+  );
+
 const Groups = view(({ name, query }) =>
   Stack(
-    Loaded(useData(withQuery(pathOf("topic", name, "/groups"), { skip: query.skip })), ({ groups, total }) => [
-      Table(
-        "Consumer groups",
-        groups,
-        [
-          ["Name", GroupLink, "wrap"],
-          ["State", ({ state }) => state],
-          counted("Members", "members"),
-          counted("Partitions", "partitions"),
-          counted("Lag", "lag"),
-          TIME_LAG,
-        ],
-        { empty: "No group that you are authorized to see has a member or a committed offset on this topic." },
-      ),
-      Pager(total, query),
-    ]),
+    GroupTables({
+      consumer: useData(withQuery(pathOf("topic", name, "/groups"), { skip: query.skip })),
+      share: useData(withQuery(pathOf("topic", name, "/share-groups"), { skip: query.skip })),
+      consumerTable: ConsumerGroupTable,
+      query,
+    }),
     Command(chronik("group list")),
   ),
 );
 
+const TopicSettings = ({ name, query, session, topic: { may } }) =>
+  Settings({ kind: "topic", name, query, session, may });
+
 const TABS = new Map([
   [undefined, ["Messages", Messages]],
   ["partitions", ["Partitions", Partitions]],
-  ["groups", ["Consumer groups", Groups]],
-  ["settings", ["Settings", Settings]],
+  ["groups", ["Groups", Groups]],
+  ["settings", ["Settings", TopicSettings]],
 ]);
 
 export const Topic = view(({ name, tab, query, session }) => {

@@ -1,3 +1,4 @@
+// The settings of a topic or a group.
 import { change, pathOf, useData } from "../api.js";
 import { chronik, oneLine, withUnit } from "../format.js";
 import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../forms.js";
@@ -6,7 +7,12 @@ import { tags, view } from "../view.js";
 
 const { code, div, p, strong } = tags;
 
-const isOwn = (setting) => setting.source === "DYNAMIC_TOPIC_CONFIG";
+const KINDS = {
+  topic: { patch: "", show: "topic describe", alter: "topic alter" },
+  group: { patch: "/configs", show: "group config", alter: "group config" },
+};
+
+const isOwn = ({ source }) => source === "DYNAMIC_TOPIC_CONFIG" || source === "DYNAMIC_GROUP_CONFIG";
 const hasNoEffect = ({ documentation }) => /^(Accepted|A Kafka config that)/.test(documentation);
 
 /** The documentation has names and values in backticks. */
@@ -18,20 +24,21 @@ function Value({ key, value }) {
   return readable ? [div(readable), code({ class: "soft" }, value)] : code(oneLine(value ?? ""));
 }
 
-const Source = (setting) =>
+const Source = (kind, setting) =>
   isOwn(setting)
-    ? strong("this topic")
+    ? strong(`this ${kind}`)
     : Toned("soft", setting.source === "DEFAULT_CONFIG" ? "default" : "node setting");
 
-const Setting = view(({ name, setting }) => {
+const Setting = view(({ kind, name, setting }) => {
   const [{ value, usual }, field, set] = useFields({ value: setting.value ?? "", usual: false });
   const readable = !usual && withUnit(setting.key, value.trim());
   return Action(
     {
       title: `Change ${setting.key}`,
       verb: "Save",
-      act: () => change("PATCH", pathOf("topic", name), { configs: { [setting.key]: usual ? null : value } }),
-      command: chronik("topic alter", name, usual ? ["-d", setting.key] : ["-c", `${setting.key}=${value}`]),
+      act: () =>
+        change("PATCH", pathOf(kind, name, KINDS[kind].patch), { configs: { [setting.key]: usual ? null : value } }),
+      command: chronik(KINDS[kind].alter, name, usual ? ["-d", setting.key] : ["-c", `${setting.key}=${value}`]),
     },
     Explanation(setting),
     Field("Value", { ...field("value"), disabled: usual }),
@@ -40,10 +47,10 @@ const Setting = view(({ name, setting }) => {
   );
 });
 
-export const Settings = view(({ name, query, session, topic }) =>
+export const Settings = view(({ kind, name, query, session, may }) =>
   Stack(
     UrlField({ title: "Name contains", name: "filter", query }),
-    Loaded(useData(pathOf("topic", name, "/configs")), (all) => {
+    Loaded(useData(pathOf(kind, name, "/configs")), (all) => {
       const shown = all
         .filter(({ key }) => key.includes(query.filter ?? ""))
         .sort((one, other) => isOwn(other) - isOwn(one) || hasNoEffect(one) - hasNoEffect(other));
@@ -52,19 +59,16 @@ export const Settings = view(({ name, query, session, topic }) =>
         Table("Settings", shown, [
           ["Name", (each) => [div(each.key), Explanation(each)], "explained"],
           ["Value", Value, "wrap"],
-          ["Source", Source],
+          ["Source", (each) => Source(kind, each)],
           [
             "Action",
             ({ key }) =>
-              Opener("Change", "set", key, {
-                "aria-label": `Change ${key}`,
-                ...needs(session, "ALTER_CONFIGS", topic.may),
-              }),
+              Opener("Change", "set", key, { "aria-label": `Change ${key}`, ...needs(session, "ALTER_CONFIGS", may) }),
           ],
         ]),
-        setting && Setting({ name, setting }),
+        setting && Setting({ kind, name, setting }),
       ];
     }),
-    Command(chronik("topic describe", name)),
+    Command(chronik(KINDS[kind].show, name)),
   ),
 );

@@ -1,0 +1,117 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+
+import io.chronik.admin.share.QueueCounts;
+import io.chronik.admin.share.QueueStatusRequest;
+import io.chronik.admin.share.ShareGroupDetails;
+import io.chronik.admin.share.ShareGroupReader;
+import io.chronik.admin.share.ShareGroups;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Route;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
+
+/// Share groups and the state of their records. [GroupRoutes] resets and deletes them.
+public record ShareGroupRoutes(ClientPool clients) {
+    /// Bounds the descriptions and offsets that are in memory at once.
+    private static final int GROUPS_PER_REQUEST = 200;
+
+    private static final int MAX_HOLDS = 500;
+
+    /// The totals leave out the `unavailable` partitions.
+    private record ShareGroupRow(
+            String group,
+            String state,
+            int members,
+            List<String> topics,
+            long totalLag,
+            @Nullable Long lagSeconds,
+            @Nullable QueueCounts records,
+            long stalled,
+            long unavailable) {
+        static ShareGroupRow of(ShareGroupDetails group) {
+            List<ShareGroupDetails.Row> rows = group.partitions();
+            return new ShareGroupRow(
+                    group.group(),
+                    group.state(),
+                    group.members(),
+                    rows.stream().map(ShareGroupDetails.Row::topic).distinct().toList(),
+                    group.totalLag(),
+                    group.lagSeconds(),
+                    group.records(),
+                    rows.stream().filter(row -> row.stall() != null).count(),
+                    rows.stream().filter(row -> row.error() != null).count());
+        }
+    }
+
+    private record ShareGroupList(int total, List<ShareGroupRow> groups) {}
+
+    /// `nowMs` is the node's time, to compare with the expiry of a lock.
+    private record ShareGroupView(ShareGroupDetails group, long nowMs, Set<AclOperation> may) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/share-groups", READ, "Lists share groups with their records by state.")
+                        .with(NamePage.PARAMETERS)
+                        .json(ShareGroupList.class, this::list),
+                Route.get("/v1/topics/{topic}/share-groups", READ, "Lists the share groups of a topic.")
+                        .with(TopicRoutes.TOPIC)
+                        .with(NamePage.PARAMETERS)
+                        .json(ShareGroupList.class, this::ofTopic),
+                Route.get("/v1/groups/{group}/queue", READ, "Describes a share group, and who holds its records.")
+                        .with(GroupRoutes.GROUP)
+                        .json(ShareGroupView.class, this::describe));
+    }
+
+    private ShareGroupList list(Call call) {
+        NamePage page = NamePage.of(ShareGroups.allNames(clients.admin(call)), call.parameters());
+        return new ShareGroupList(
+                page.total(), details(call, page).map(ShareGroupRow::of).toList());
+    }
+
+    private ShareGroupList ofTopic(Call call) {
+        Admin admin = clients.admin(call);
+        String topic = TopicRoutes.named(admin, call).name();
+        Stream<String> consuming = ShareGroups.allNames(admin)
+                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST))
+                .flatMap(names -> read(call, reader -> reader.offsets(ShareGroups.describe(admin, names))).stream())
+                .filter(entry -> entry.id().topic().equals(topic))
+                .map(entry -> entry.id().group())
+                .distinct();
+        NamePage page = NamePage.of(consuming, call.parameters());
+        return new ShareGroupList(
+                page.total(),
+                details(call, page)
+                        .map(group -> ShareGroupRow.of(group.onTopic(topic)))
+                        .toList());
+    }
+
+    private Stream<ShareGroupDetails> details(Call call, NamePage page) {
+        List<ShareGroupDescription> groups = ShareGroups.describe(clients.admin(call), page.names());
+        return read(call, reader -> reader.details(groups, 0)).stream();
+    }
+
+    private ShareGroupView describe(Call call) {
+        ShareGroupDescription group =
+                ShareGroups.named(clients.admin(call), call.parameters().text("group"));
+        ShareGroupDetails details =
+                read(call, reader -> reader.details(List.of(group), MAX_HOLDS)).getFirst();
+        return new ShareGroupView(details, System.currentTimeMillis(), group.authorizedOperations());
+    }
+
+    private <T> T read(Call call, Function<ShareGroupReader, T> work) {
+        return clients.withNodeClient(
+                call,
+                client -> work.apply(new ShareGroupReader(
+                        client, request -> clients.send(call, QueueStatusRequest.extension(), request))));
+    }
+}
