@@ -25,6 +25,8 @@ public final class RecordReader implements AutoCloseable {
     private final Field value;
     private final Field headerName;
     private final Field[] headers;
+    private long timestampDelta;
+    private int offsetDelta;
 
     /// The bytes are not valid records, or exceed the caps.
     public static final class UnreadableBatchException extends Exception {
@@ -132,6 +134,14 @@ public final class RecordReader implements AutoCloseable {
         }
     }
 
+    public long timestampDelta() {
+        return timestampDelta;
+    }
+
+    public int offsetDelta() {
+        return offsetDelta;
+    }
+
     public Field key() {
         return key;
     }
@@ -149,8 +159,8 @@ public final class RecordReader implements AutoCloseable {
         int length = bytes.varint();
         long end = bytes.position() + length;
         bytes.skip(1);
-        bytes.varlong();
-        bytes.varint();
+        timestampDelta = bytes.varlong();
+        offsetDelta = bytes.varint();
         key.read(end);
         value.read(end);
         for (Field header : headers) header.sizeBytes = -1;

@@ -1,0 +1,13 @@
+package io.chronik.queues.partition;
+
+import org.apache.kafka.common.protocol.Errors;
+
+/// The outcome of one member's acknowledgements for one partition. They apply together or not at all.
+public sealed interface AcknowledgeResult {
+    /// The response must wait until a write whose sequence is at least `ticket` has succeeded. A ticket of 0 needs no
+    /// write.
+    record Applied(long ticket) implements AcknowledgeResult {}
+
+    /// Nothing has changed.
+    record Rejected(Errors error, String message) implements AcknowledgeResult {}
+}

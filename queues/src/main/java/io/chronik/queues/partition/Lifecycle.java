@@ -1,0 +1,190 @@
+package io.chronik.queues.partition;
+
+import io.chronik.queues.partition.DeadLetterRange.Cause;
+import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.keys.KeyQueues;
+import io.chronik.queues.partition.scan.DueTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+
+/// The transitions of a record. Each takes a run that is not in the table, and puts it back unless it is finished.
+///
+/// ```text
+///            due           its key is free        fetch                accept, gap
+///  DELAYED ------> BLOCKED ---------------> READY -----> ACQUIRED -----------------------> finished
+///                                             ^            |  |                               ^
+///                                             |  release,  |  | reject,                       | dead letter
+///                                BACKING_OFF -+  expiry    |  | last attempt                  | is durable
+///                                     ^--------------------+  +--------------> ARCHIVING -----+
+/// ```
+///
+/// Two things wait until a transition is stored, because a failover must not undo it afterwards: the next record of a
+/// key, and the copy to the dead-letter topic.
+final class Lifecycle {
+    private final RunTable table;
+    private final KeyQueues keys;
+    private final Journal journal;
+    private final Counters counters;
+    private final long jitterSeed;
+    private final Queue<FinishedKey> finishedKeys = new ArrayDeque<>();
+    private final Queue<PendingLetters> pendingLetters = new ArrayDeque<>();
+    private QueueSettings settings;
+
+    private record FinishedKey(long ticket, long keyHash, long offset) {}
+
+    private record PendingLetters(long ticket, DeadLetterRange range) {}
+
+    Lifecycle(
+            RunTable table,
+            KeyQueues keys,
+            Journal journal,
+            Counters counters,
+            QueueSettings settings,
+            long jitterSeed) {
+        this.table = table;
+        this.keys = keys;
+        this.journal = journal;
+        this.counters = counters;
+        this.settings = settings;
+        this.jitterSeed = jitterSeed;
+    }
+
+    QueueSettings settings() {
+        return settings;
+    }
+
+    /// Ends or shortens the waits that the new settings no longer call for.
+    void configure(QueueSettings changed, long nowMs) {
+        settings = changed;
+        if (!settings.deadLetters()) pendingLetters.clear();
+        for (Run run : table.removeAll(0, Long.MAX_VALUE)) {
+            switch (run.state()) {
+                case BACKING_OFF ->
+                    table.add(run.in(run.state(), Math.min(run.deadlineMs(), backoffEndMs(run, nowMs))));
+                case DELAYED -> keepIf(settings.delay().enabled(), run);
+                case ARCHIVING -> keepIf(settings.deadLetters(), run);
+                case READY, BLOCKED, ACQUIRED -> table.add(run);
+            }
+        }
+    }
+
+    /// A record enters the window with a result of [DueTime]. Without a dead-letter topic, one with an invalid due
+    /// time is delivered at once.
+    void enter(Run run, long dueMs, long nowMs) {
+        boolean invalid = dueMs < DueTime.NONE;
+        if (invalid) counters.onInvalidDueTime(run.firstOffset(), dueMs);
+        if (invalid && settings.deadLetters()) giveUp(run, Cause.INVALID_DUE_TIME);
+        else if (dueMs > nowMs) holdUntil(run, State.DELAYED, dueMs);
+        else makeAvailable(run);
+    }
+
+    void makeAvailable(Run run) {
+        boolean blocked = run.hasKey() && keys.head(run.keyHash()) != run.firstOffset();
+        table.add(run.in(blocked ? State.BLOCKED : State.READY, 0));
+    }
+
+    void acquire(Run run, String memberId, long nowMs) {
+        counters.delivered += run.count();
+        table.add(run.acquiredBy(memberId, nowMs + settings.lockDurationMs()));
+    }
+
+    void renew(Run run, long nowMs) {
+        table.add(run.in(State.ACQUIRED, nowMs + settings.lockDurationMs()));
+    }
+
+    /// A delivery has failed.
+    void retry(Run run, long nowMs) {
+        journal.requestWrite();
+        if (run.deliveryCount() >= settings.deliveryCountLimit()) {
+            giveUp(run, Cause.DELIVERY_LIMIT);
+        } else if (settings.backoff().initialMs() > 0) {
+            holdUntil(run, State.BACKING_OFF, backoffEndMs(run, nowMs));
+        } else {
+            journal.note(run);
+            makeAvailable(run);
+        }
+    }
+
+    /// Takes back a delivery as if it had not happened. The stored state never counted it.
+    void undoDelivery(Run run) {
+        makeAvailable(run.withDeliveryCount(run.deliveryCount() - 1));
+    }
+
+    void giveUp(Run run, Cause cause) {
+        if (!settings.deadLetters()) {
+            counters.discarded += run.count();
+            finish(run);
+            return;
+        }
+        journal.note(run);
+        journal.requestWrite();
+        archive(run, cause, journal.ticket());
+    }
+
+    /// The run was stored as archiving.
+    void resumeArchiving(Run run) {
+        Cause cause = Cause.REJECTED;
+        if (run.deliveryCount() == 0) cause = Cause.INVALID_DUE_TIME;
+        if (run.deliveryCount() >= settings.deliveryCountLimit()) cause = Cause.DELIVERY_LIMIT;
+        archive(run, cause, 0);
+    }
+
+    List<DeadLetterRange> takeDeadLetters() {
+        if (pendingLetters.isEmpty()) return List.of();
+        List<DeadLetterRange> ranges = new ArrayList<>();
+        while (!pendingLetters.isEmpty()
+                && journal.isDurable(pendingLetters.element().ticket())) {
+            ranges.add(pendingLetters.remove().range());
+        }
+        return ranges;
+    }
+
+    void onDeadLettered(Run run) {
+        counters.deadLettered += run.count();
+        journal.noteDeadLetters(run.count());
+        finish(run);
+    }
+
+    void finish(Run run) {
+        journal.noteFinished(run);
+        if (run.hasKey()) finishedKeys.add(new FinishedKey(journal.ticket(), run.keyHash(), run.firstOffset()));
+    }
+
+    /// Frees the keys of the records whose end has been stored.
+    void freeKeys() {
+        while (!finishedKeys.isEmpty()
+                && journal.isDurable(finishedKeys.element().ticket())) {
+            FinishedKey finished = finishedKeys.remove();
+            keys.deactivate(finished.keyHash(), finished.offset());
+            Run next = table.at(keys.head(finished.keyHash()));
+            if (next != null && next.state() == State.BLOCKED) {
+                table.remove(next);
+                makeAvailable(next);
+            }
+        }
+    }
+
+    private void archive(Run run, Cause cause, long ticket) {
+        table.add(run.in(State.ARCHIVING, 0));
+        DeadLetterRange range = new DeadLetterRange(run.firstOffset(), run.lastOffset(), run.deliveryCount(), cause);
+        pendingLetters.add(new PendingLetters(ticket, range));
+    }
+
+    /// Kafka's ranges have no time, so a run that waits is listed in the extension.
+    private void holdUntil(Run run, State state, long deadlineMs) {
+        Run waiting = run.asListed().in(state, deadlineMs);
+        journal.note(waiting);
+        table.add(waiting);
+    }
+
+    private void keepIf(boolean stillApplies, Run run) {
+        if (stillApplies) table.add(run);
+        else makeAvailable(run);
+    }
+
+    private long backoffEndMs(Run run, long nowMs) {
+        return nowMs + settings.backoff().waitMs(run.deliveryCount(), jitterSeed + run.firstOffset());
+    }
+}

@@ -1,0 +1,70 @@
+package io.chronik.queues.partition;
+
+/// The settings of a share group, as they apply to one topic.
+///
+/// @param maxRecordLocks the size of the window
+/// @param deadLetters whether the group has a dead-letter topic
+public record QueueSettings(
+        long lockDurationMs,
+        int deliveryCountLimit,
+        int maxRecordLocks,
+        Window window,
+        boolean renewEnabled,
+        boolean deadLetters,
+        Backoff backoff,
+        Delay delay,
+        boolean keyOrder,
+        Limits limits) {
+    public static final QueueSettings DEFAULTS = new QueueSettings(
+            30_000, 5, 2_000, Window.RECORDS, true, false, Backoff.OFF, Delay.OFF, false, Limits.DEFAULTS);
+
+    /// What `maxRecordLocks` limits.
+    public enum Window {
+        /// The records that are available, acquired, backing off or archiving.
+        RECORDS,
+        /// The span from the start offset to the last record that was read, as in Kafka.
+        OFFSETS
+    }
+
+    /// The wait before a record is delivered again. It doubles with each delivery. Jitter adds up to a fifth, so a
+    /// record never waits less than `initialMs`, unless `maxMs` is less, and never more than `maxMs`.
+    ///
+    /// @param initialMs 0 turns back-off off
+    public record Backoff(long initialMs, long maxMs) {
+        public static final Backoff OFF = new Backoff(0, 0);
+
+        private static final long LONGEST_MS = Long.MAX_VALUE / 4;
+
+        /// The wait after the delivery `deliveryCount`, without jitter.
+        public long minWaitMs(int deliveryCount) {
+            long waitMs = Math.min(initialMs, capMs());
+            for (int i = 1; i < deliveryCount && waitMs < capMs(); i++) waitMs = Math.min(2 * waitMs, capMs());
+            return waitMs;
+        }
+
+        /// The wait with jitter, which is a function of `seed`.
+        public long waitMs(int deliveryCount, long seed) {
+            long waitMs = minWaitMs(deliveryCount);
+            long hash = (seed * 31 + deliveryCount) * 0x9e3779b97f4a7c15L;
+            return Math.min(waitMs + Math.floorMod(hash ^ (hash >>> 32), waitMs / 5 + 1), capMs());
+        }
+
+        private long capMs() {
+            return Math.min(maxMs, LONGEST_MS);
+        }
+    }
+
+    /// @param header the record header that holds the due time
+    /// @param retentionMs the topic's `retention.ms`, which is the longest valid delay; negative if unlimited
+    public record Delay(boolean enabled, String header, long retentionMs) {
+        public static final Delay OFF = new Delay(false, "chronik.due", -1);
+    }
+
+    /// Bounds on the records that wait outside the window. At a bound, the partition reads no further.
+    ///
+    /// @param parkedRecords delayed records, and records behind an earlier one of their key; at most 16 bytes each
+    /// @param delayedKeys with order per key, the keys whose next record is not due
+    public record Limits(int parkedRecords, int delayedKeys) {
+        public static final Limits DEFAULTS = new Limits(4_000_000, 10_000);
+    }
+}

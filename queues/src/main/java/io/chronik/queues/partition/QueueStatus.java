@@ -1,0 +1,77 @@
+package io.chronik.queues.partition;
+
+import java.util.List;
+
+/// What an operator sees of a share partition. Counts are offsets, so they include transaction markers and compacted
+/// records that have not been read yet.
+///
+/// @param oldestUnfinishedOffset -1 if every record is finished. Among many delayed records, it is a lower bound.
+/// @param oldestDueOffset the oldest unfinished record that is not known to be delayed, or -1
+/// @param waiting records that can be delivered now, or have not been read yet
+/// @param unread those of the waiting records that have not been read yet
+/// @param blockedByKey records behind an earlier record of their key
+/// @param dead records that were ever copied to the dead-letter topic; it survives a failover
+/// @param nextDueMs when the next delay or back-off ends, or -1
+/// @param restoring whether delayed records or the backlogs of keys are still being read from the log
+/// @param holders by ascending offset
+public record QueueStatus(
+        long startOffset,
+        long oldestUnfinishedOffset,
+        long oldestDueOffset,
+        long waiting,
+        long unread,
+        long inFlight,
+        long backingOff,
+        long delayed,
+        long blockedByKey,
+        long archiving,
+        long dead,
+        long nextDueMs,
+        boolean restoring,
+        Stall stall,
+        List<Holder> holders,
+        Totals totals) {
+    /// Why records that have not been read yet are not delivered.
+    public enum Stall {
+        NONE,
+        /// The window is full, mostly of records that consumers hold or can fetch.
+        WINDOW_FULL,
+        /// The window is full, mostly of records that wait for their next attempt.
+        BACKING_OFF,
+        /// The window is full, mostly of records that wait for their dead letter to be written.
+        DEAD_LETTERS,
+        /// The share coordinator does not confirm writes.
+        STATE_WRITES,
+        /// Too many records are delayed or wait for their key, for the partition or for the node's memory.
+        PARKED_LIMIT,
+        /// With order per key, too many keys wait for a delayed record.
+        DELAYED_KEYS_LIMIT
+    }
+
+    /// Both offsets are inclusive.
+    public record Holder(String memberId, long firstOffset, long lastOffset, int deliveryCount, long lockExpiresMs) {}
+
+    /// Records since this leader loaded the partition.
+    ///
+    /// @param released by an acknowledgement, or at the end of a session
+    /// @param discarded rejected or at the delivery limit, in a group without a dead-letter topic
+    /// @param removedByRetention unfinished when the log start offset passed them
+    /// @param lastInvalidDueOffset the latest record with a malformed or too distant due time, or -1
+    public record Totals(
+            long delivered,
+            long accepted,
+            long released,
+            long rejected,
+            long expired,
+            long deadLettered,
+            long discarded,
+            long removedByRetention,
+            long malformedDueTimes,
+            long tooDistantDueTimes,
+            long lastInvalidDueOffset) {}
+
+    /// All unfinished records.
+    public long lag() {
+        return waiting + inFlight + backingOff + delayed + blockedByKey + archiving;
+    }
+}

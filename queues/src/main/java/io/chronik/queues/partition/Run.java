@@ -1,0 +1,137 @@
+package io.chronik.queues.partition;
+
+import io.chronik.queues.partition.scan.RecordScan;
+
+/// Consecutive unfinished records that are alike. Both offsets are inclusive. A run with a key has one record.
+///
+/// @param memberId who has acquired it
+/// @param deadlineMs when its lock, back-off or delay ends
+/// @param groupSize how many records were first delivered together with these; redeliveries shrink from there
+/// @param listed whether it is stored in the extension, while Kafka's ranges call it finished
+/// @param inspected false until its records have been read for the keys and due times that the settings need
+record Run(
+        long firstOffset,
+        long lastOffset,
+        State state,
+        int deliveryCount,
+        String memberId,
+        long deadlineMs,
+        long groupSize,
+        long keyHash,
+        boolean listed,
+        boolean inspected) {
+
+    /// Kafka's state Available is divided into the first four.
+    enum State {
+        READY,
+        BACKING_OFF,
+        /// Not due yet, and not in the due index: it heads its key, or was in the window before delays were enabled.
+        DELAYED,
+        /// Behind an earlier record of its key that is in the window too.
+        BLOCKED,
+        ACQUIRED,
+        ARCHIVING
+    }
+
+    /// Records that have never been delivered.
+    static Run ready(long firstOffset, long lastOffset) {
+        return new Run(firstOffset, lastOffset, State.READY, 0, "", 0, 0, RecordScan.NO_KEY, false, true);
+    }
+
+    long count() {
+        return lastOffset - firstOffset + 1;
+    }
+
+    boolean hasKey() {
+        return keyHash != RecordScan.NO_KEY;
+    }
+
+    boolean isAvailable() {
+        return state != State.ACQUIRED && state != State.ARCHIVING;
+    }
+
+    boolean isHeldBy(String member) {
+        return state == State.ACQUIRED && memberId.equals(member);
+    }
+
+    /// Whether the two can be one run.
+    boolean isContinuedBy(Run next) {
+        return lastOffset + 1 == next.firstOffset && !hasKey() && equals(next.slice(firstOffset, lastOffset));
+    }
+
+    QueueStatus.Holder holder() {
+        return new QueueStatus.Holder(memberId, firstOffset, lastOffset, deliveryCount, deadlineMs);
+    }
+
+    Run slice(long first, long last) {
+        return new Run(first, last, state, deliveryCount, memberId, deadlineMs, groupSize, keyHash, listed, inspected);
+    }
+
+    Run acquiredBy(String member, long lockExpiresMs) {
+        long size = groupSize == 0 ? count() : groupSize;
+        return new Run(
+                firstOffset,
+                lastOffset,
+                State.ACQUIRED,
+                deliveryCount + 1,
+                member,
+                lockExpiresMs,
+                size,
+                keyHash,
+                listed,
+                inspected);
+    }
+
+    Run in(State next, long nextDeadlineMs) {
+        String member = next == State.ACQUIRED ? memberId : "";
+        return new Run(
+                firstOffset,
+                lastOffset,
+                next,
+                deliveryCount,
+                member,
+                nextDeadlineMs,
+                groupSize,
+                keyHash,
+                listed,
+                inspected);
+    }
+
+    Run withDeliveryCount(int count) {
+        return new Run(
+                firstOffset, lastOffset, state, count, memberId, deadlineMs, groupSize, keyHash, listed, inspected);
+    }
+
+    Run withKey(long hash) {
+        return new Run(
+                firstOffset,
+                lastOffset,
+                state,
+                deliveryCount,
+                memberId,
+                deadlineMs,
+                groupSize,
+                hash,
+                listed,
+                inspected);
+    }
+
+    Run withInspected(boolean done) {
+        return new Run(
+                firstOffset, lastOffset, state, deliveryCount, memberId, deadlineMs, groupSize, keyHash, listed, done);
+    }
+
+    Run asListed() {
+        return new Run(
+                firstOffset,
+                lastOffset,
+                state,
+                deliveryCount,
+                memberId,
+                deadlineMs,
+                groupSize,
+                keyHash,
+                true,
+                inspected);
+    }
+}

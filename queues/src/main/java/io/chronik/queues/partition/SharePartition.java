@@ -1,0 +1,341 @@
+package io.chronik.queues.partition;
+
+import io.chronik.queues.partition.AcknowledgeResult.Applied;
+import io.chronik.queues.partition.AcknowledgeResult.Rejected;
+import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.delay.DueIndex;
+import io.chronik.queues.partition.keys.KeyQueues;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// One share group's progress in one topic partition, on the partition's leader (ADR 0091).
+///
+/// One owner calls it, one event at a time, with the wall clock. It never calls back. After an event, the owner asks
+/// what to do next: [#nextWrite], [#takeDeadLetters], [#restoreOffset], [#canAcquire] and [#nextDeadlineMs].
+///
+/// A change applies at once and is never rolled back. Its *ticket* says which write makes it durable, and only then
+/// may a client hear that it has succeeded.
+public final class SharePartition {
+    private final RunTable table = new RunTable();
+    private final Counters counters = new Counters();
+    private final DueIndex dueIndex;
+    private final KeyQueues keys;
+    private final Journal journal;
+    private final Window window;
+    private final Lifecycle lifecycle;
+    private final Intake intake;
+    private final Inspection inspection;
+    private final Dispatch dispatch;
+    private final Acknowledgements acknowledgements;
+    private final Waits waits;
+
+    private SharePartition(StoredState stored, long endOffset, QueueSettings settings, long jitterSeed) {
+        dueIndex = new DueIndex(stored.extension().schedules());
+        keys = new KeyQueues(stored.extension().backlogs());
+        journal = new Journal(stored, table, dueIndex, keys);
+        window = new Window(table, dueIndex, keys, journal, endOffset);
+        lifecycle = new Lifecycle(table, keys, journal, counters, settings, jitterSeed);
+        intake = new Intake(window, lifecycle, dueIndex, keys, journal);
+        inspection = new Inspection(table, lifecycle, keys);
+        dispatch = new Dispatch(table, lifecycle);
+        acknowledgements = new Acknowledgements(table, lifecycle, counters);
+        waits = new Waits(table, lifecycle, window, dueIndex, keys, journal);
+    }
+
+    /// @param initialOffset where to start if no start offset is stored. Nothing is acquired until it has been
+    ///     written, or a new leader would choose a later one and skip records.
+    /// @param jitterSeed spreads the back-offs of different share partitions
+    public static SharePartition load(
+            StoredState stored, long initialOffset, QueueSettings settings, long jitterSeed, long nowMs) {
+        long startOffset = stored.startOffset() == StoredState.NO_START_OFFSET ? initialOffset : stored.startOffset();
+        StoredRuns loaded = StoredRuns.of(stored, startOffset);
+        SharePartition partition = new SharePartition(stored, loaded.endOffset(), settings, jitterSeed);
+        for (Run run : loaded.runs()) {
+            if (run.state() == State.ARCHIVING) partition.lifecycle.resumeArchiving(run);
+            else partition.table.add(run);
+        }
+        partition.apply(settings, true, true, nowMs);
+        return partition;
+    }
+
+    /// New settings apply to the records in the window too, except that locks keep their deadlines.
+    public void configure(QueueSettings settings, long nowMs) {
+        QueueSettings before = lifecycle.settings();
+        if (settings.equals(before)) return;
+        apply(
+                settings,
+                settings.keyOrder() != before.keyOrder(),
+                !settings.delay().equals(before.delay()),
+                nowMs);
+    }
+
+    /// While the node has no memory to spare, no more records are parked.
+    public void setMemoryAvailable(boolean available) {
+        window.setMemoryAvailable(available);
+    }
+
+    /// Finishes the records that retention has removed. Those that are archiving still get their dead letter.
+    public void onLogStart(long logStartOffset, long nowMs) {
+        if (logStartOffset <= window.logStartOffset()) return;
+        long removed = dueIndex.removeBelow(logStartOffset) + keys.removeBelow(logStartOffset);
+        removed += Math.max(0, logStartOffset - window.endOffset());
+        counters.removedByRetention += removed;
+        if (removed > 0) journal.requestWrite();
+        window.onLogStart(logStartOffset);
+        finishRemovedRuns();
+        advance(nowMs);
+    }
+
+    /// Ends the locks and waits that are over.
+    public void advance(long nowMs) {
+        counters.expired += waits.expireLocks(nowMs);
+        waits.endBackoffs(nowMs);
+        waits.endDelays(nowMs);
+        if (inspection.areKeysKnown()) waits.promoteBacklogs();
+    }
+
+    /// When to call [#advance] next, or `Long.MAX_VALUE`.
+    public long nextDeadlineMs() {
+        return waits.nextDeadlineMs();
+    }
+
+    /// Whether a fetch would make progress with the log up to `logEndOffset`, exclusive.
+    public boolean canAcquire(long logEndOffset, long nowMs) {
+        advance(nowMs);
+        return nextOffset(0) < logEndOffset;
+    }
+
+    /// Where to read the log for `acquisition`, or -1 if it can get no more. The offset may be beyond the log's end.
+    public long nextReadOffset(Acquisition acquisition, long nowMs) {
+        advance(nowMs);
+        if (acquisition.wanted() <= 0) return -1;
+        long fromOffset = acquisition.nextOffset();
+        return orNone(acquisition.suspectCount() > 0 ? dispatch.nextOffset(fromOffset) : nextOffset(fromOffset));
+    }
+
+    /// Whether a read must include the records, and not only the headers of batches. Only [#configure] can turn
+    /// this on.
+    public boolean needsRecords() {
+        return intake.needsRecords();
+    }
+
+    /// Acquires what it can of `read`, and returns the batches to append to the response. It may make progress without
+    /// acquiring anything. Other events may have happened since the read was asked for.
+    public List<LogRead.Batch> acquire(Acquisition acquisition, LogRead read, long nowMs) {
+        inspect(read, nowMs);
+        do {
+            dispatch.dispatch(acquisition, read, nowMs);
+        } while (acquisition.wanted() > 0
+                && acquisition.suspectCount() == 0
+                && inspection.isDone()
+                && intake.admit(read, acquisition.wanted(), !acquisition.isStrict(), nowMs));
+        return acquisition.takeNewBatches();
+    }
+
+    /// Where to read the log for [#scan], or -1. The offset may be beyond the log's end.
+    public long scanOffset(long nowMs) {
+        advance(nowMs);
+        if (!needsRecords()) return -1;
+        return orNone(inspection.isDone() ? unreadOffset() : inspection.nextOffset());
+    }
+
+    /// Reads keys and due times without a fetch, until the window is full, so that the status is up to date.
+    public void scan(LogRead read, long nowMs) {
+        if (!needsRecords()) return;
+        inspect(read, nowMs);
+        while (inspection.isDone() && intake.admit(read, Integer.MAX_VALUE, false, nowMs)) {}
+    }
+
+    /// Where to read the log for [#restore], or -1. After a load, parked records are found again this way, while
+    /// others are already being delivered.
+    public long restoreOffset() {
+        long offset = dueIndex.restoreOffset();
+        return offset >= 0 ? offset : keys.restoreOffset();
+    }
+
+    /// `read` must include the records.
+    public void restore(LogRead read, long nowMs) {
+        dueIndex.restore(read);
+        keys.restore(read);
+        advance(nowMs);
+    }
+
+    /// The checks of [#acknowledge] that need no share partition.
+    public static Optional<Rejected> validate(List<Acknowledgement> batches) {
+        return Acknowledgements.validate(batches);
+    }
+
+    public AcknowledgeResult acknowledge(String memberId, List<Acknowledgement> batches, long nowMs) {
+        advance(nowMs);
+        // An ignored acknowledgement is confirmed at once, so only what is durably finished may be ignored.
+        long startOffset = Math.max(journal.durableStartOffset(), window.logStartOffset());
+        Optional<Rejected> rejected = validate(batches)
+                .or(() -> acknowledgements.check(memberId, batches, startOffset, intake.batchEndOffset()));
+        if (rejected.isPresent()) return rejected.get();
+        boolean changed = acknowledgements.apply(batches, startOffset, nowMs);
+        advance(nowMs);
+        return new Applied(changed ? journal.ticket() : 0);
+    }
+
+    /// Releases a member's records at the end of its session. Returns a ticket, or 0 if nothing needs to be stored.
+    ///
+    /// @param usesAttempt false if the node, not the consumer, has ended the session
+    public long releaseMember(String memberId, boolean usesAttempt, long nowMs) {
+        List<Run> held =
+                table.all().stream().filter(run -> run.isHeldBy(memberId)).toList();
+        held.forEach(table::remove);
+        for (Run run : held) {
+            counters.released += run.count();
+            if (usesAttempt) lifecycle.retry(run, nowMs);
+            else lifecycle.undoDelivery(run);
+        }
+        advance(nowMs);
+        return usesAttempt && !held.isEmpty() ? journal.ticket() : 0;
+    }
+
+    /// Takes back records whose response was never sent, without using up an attempt.
+    public void returnUnsent(String memberId, List<AcquiredRange> ranges, long nowMs) {
+        for (AcquiredRange range : ranges) {
+            for (Run run : table.removeAll(range.firstOffset(), range.lastOffset())) {
+                if (run.isHeldBy(memberId) && run.deliveryCount() == range.deliveryCount()) lifecycle.undoDelivery(run);
+                else table.add(run);
+            }
+        }
+        advance(nowMs);
+    }
+
+    /// The next write, with all changes so far. Empty while a write is in flight, or if none is needed.
+    public Optional<StateWrite> nextWrite() {
+        if (!journal.wantsWrite()) return Optional.empty();
+        return Optional.of(journal.startWrite(window.startOffset(), window.finishedCount()));
+    }
+
+    /// The write in flight is durable.
+    public void onWritten(long nowMs) {
+        journal.onWritten();
+        lifecycle.freeKeys();
+        advance(nowMs);
+    }
+
+    /// The write in flight has failed, or its outcome is unknown. Its changes become part of the next one. Until a
+    /// write succeeds, the window takes in no unread records.
+    public void onWriteFailed() {
+        journal.onWriteFailed();
+    }
+
+    /// Whether no write is in flight or needed. Only then may the same leader drop this object and load it again.
+    public boolean isDurable() {
+        return journal.isIdle();
+    }
+
+    /// The records that have become durably archiving since the last call, or were so when it was loaded.
+    public List<DeadLetterRange> takeDeadLetters() {
+        return lifecycle.takeDeadLetters();
+    }
+
+    /// The dead letters of these offsets are durable. Offsets that are not archiving are left as they are.
+    public void onDeadLettered(long firstOffset, long lastOffset, long nowMs) {
+        for (Run run : table.removeAll(firstOffset, lastOffset)) {
+            if (run.state() == State.ARCHIVING) lifecycle.onDeadLettered(run);
+            else table.add(run);
+        }
+        advance(nowMs);
+    }
+
+    /// No record below it is unfinished. The stored start offset may be lower.
+    public long startOffset() {
+        return window.startOffset();
+    }
+
+    /// The first offset that has not been read.
+    public long endOffset() {
+        return window.endOffset();
+    }
+
+    /// No record that has been read and is delayed, or may be, lies below it. `Long.MAX_VALUE` if there is none.
+    public long firstDelayedOffset() {
+        long first = Math.min(dueIndex.firstOffset(), Math.min(keys.firstOffset(), inspection.nextOffset()));
+        for (Run run : table.all()) {
+            if (run.state() == State.DELAYED) return Math.min(first, run.firstOffset());
+        }
+        return first;
+    }
+
+    /// An estimate.
+    public long heapBytes() {
+        return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes();
+    }
+
+    public QueueStatus status(long logEndOffset) {
+        long unread = Math.max(0, logEndOffset - window.endOffset());
+        long oldestDue = Math.min(keys.firstOffset(), unread > 0 ? window.endOffset() : Long.MAX_VALUE);
+        List<QueueStatus.Holder> holders = new ArrayList<>();
+        for (Run run : table.all()) {
+            if (run.state() != State.DELAYED) oldestDue = Math.min(oldestDue, run.firstOffset());
+            if (run.state() == State.ACQUIRED) holders.add(run.holder());
+        }
+        return new QueueStatus(
+                startOffset(),
+                unread > 0 || startOffset() < window.endOffset() ? startOffset() : -1,
+                orNone(oldestDue),
+                table.count(State.READY) + unread,
+                unread,
+                table.count(State.ACQUIRED),
+                table.count(State.BACKING_OFF),
+                table.count(State.DELAYED) + dueIndex.count(),
+                table.count(State.BLOCKED) + keys.backlogCount(),
+                table.count(State.ARCHIVING),
+                journal.deadLetterCount(),
+                orNone(waits.nextDueMs()),
+                restoreOffset() >= 0,
+                unread > 0 ? window.stall(lifecycle.settings()) : QueueStatus.Stall.NONE,
+                holders,
+                counters.totals());
+    }
+
+    private void apply(QueueSettings settings, boolean keyOrderChanged, boolean delayChanged, long nowMs) {
+        lifecycle.configure(settings, nowMs);
+        window.onSettingsChanged();
+        if (!settings.delay().enabled()) dueIndex.close();
+        if (keyOrderChanged || delayChanged) inspection.restart(keyOrderChanged);
+        finishRemovedRuns();
+        advance(nowMs);
+    }
+
+    private void finishRemovedRuns() {
+        if (table.firstOffset() >= window.logStartOffset()) return;
+        for (Run run : table.removeAll(0, window.logStartOffset() - 1)) {
+            if (run.state() == State.ARCHIVING) {
+                table.add(run.withInspected(true));
+            } else {
+                counters.removedByRetention += run.count();
+                lifecycle.finish(run);
+            }
+        }
+    }
+
+    private void inspect(LogRead read, long nowMs) {
+        advance(nowMs);
+        if (inspection.isDone()) return;
+        inspection.inspect(read, intake.recordScan(), nowMs);
+        advance(nowMs);
+    }
+
+    /// The lowest offset from `fromOffset` on at which a read makes progress, or `Long.MAX_VALUE`.
+    private long nextOffset(long fromOffset) {
+        long pending = inspection.isDone() ? unreadOffset() : inspection.nextOffset();
+        return Math.min(dispatch.nextOffset(fromOffset), pending >= fromOffset ? pending : Long.MAX_VALUE);
+    }
+
+    private long unreadOffset() {
+        return window.roomToRead(lifecycle.settings()) > 0 ? window.endOffset() : Long.MAX_VALUE;
+    }
+
+    private static long orNone(long value) {
+        return value == Long.MAX_VALUE ? -1 : value;
+    }
+}

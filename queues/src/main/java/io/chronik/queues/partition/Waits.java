@@ -1,0 +1,95 @@
+package io.chronik.queues.partition;
+
+import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.delay.DueIndex;
+import io.chronik.queues.partition.keys.KeyQueues;
+import io.chronik.queues.partition.scan.RecordScan;
+
+/// Ends the waits whose time or turn has come: locks, back-offs, delays, and the wait behind a key. Records that
+/// enter the window this way take its room before unread ones do.
+final class Waits {
+    private final RunTable table;
+    private final Lifecycle lifecycle;
+    private final Window window;
+    private final DueIndex dueIndex;
+    private final KeyQueues keys;
+    private final Journal journal;
+
+    Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueIndex, KeyQueues keys, Journal journal) {
+        this.table = table;
+        this.lifecycle = lifecycle;
+        this.window = window;
+        this.dueIndex = dueIndex;
+        this.keys = keys;
+        this.journal = journal;
+    }
+
+    /// Returns how many records have lost their lock.
+    long expireLocks(long nowMs) {
+        long count = 0;
+        for (Run run = table.expired(State.ACQUIRED, nowMs); run != null; run = table.expired(State.ACQUIRED, nowMs)) {
+            table.remove(run);
+            lifecycle.retry(run, nowMs);
+            count += run.count();
+        }
+        return count;
+    }
+
+    void endBackoffs(long nowMs) {
+        while (endWait(State.BACKING_OFF, nowMs)) {}
+    }
+
+    /// With delays turned off, every delayed record is due.
+    void endDelays(long nowMs) {
+        QueueSettings settings = lifecycle.settings();
+        while (hasRoom() && endWait(State.DELAYED, nowMs)) {}
+        long dueMs = settings.delay().enabled() ? nowMs : Long.MAX_VALUE;
+        while (hasRoom()) {
+            long offset = dueIndex.takeDue(dueMs);
+            if (offset < 0) return;
+            unpark(offset, RecordScan.NO_KEY, !settings.keyOrder());
+        }
+    }
+
+    void promoteBacklogs() {
+        QueueSettings settings = lifecycle.settings();
+        while (hasRoom()) {
+            KeyQueues.Promoted next = keys.promote();
+            if (next == null) return;
+            if (settings.keyOrder()) keys.activate(next.keyHash(), next.offset());
+            long keyHash = settings.keyOrder() ? next.keyHash() : RecordScan.NO_KEY;
+            unpark(next.offset(), keyHash, !settings.delay().enabled());
+        }
+    }
+
+    /// When the next back-off or delay ends, or `Long.MAX_VALUE`.
+    long nextDueMs() {
+        long delayedMs = Math.min(table.nextDeadlineMs(State.DELAYED), dueIndex.nextDueMs());
+        return Math.min(delayedMs, table.nextDeadlineMs(State.BACKING_OFF));
+    }
+
+    /// A delay cannot end while the window is full.
+    long nextDeadlineMs() {
+        long dueMs = hasRoom() ? nextDueMs() : table.nextDeadlineMs(State.BACKING_OFF);
+        return Math.min(dueMs, table.nextDeadlineMs(State.ACQUIRED));
+    }
+
+    private boolean endWait(State state, long nowMs) {
+        Run run = table.expired(state, nowMs);
+        if (run == null) return false;
+        table.remove(run);
+        lifecycle.makeAvailable(run);
+        return true;
+    }
+
+    /// Kafka's ranges call a parked record finished, so it stays listed until it is.
+    private void unpark(long offset, long keyHash, boolean inspected) {
+        Run run = Run.ready(offset, offset).asListed().withKey(keyHash).withInspected(inspected);
+        journal.note(run);
+        lifecycle.makeAvailable(run);
+    }
+
+    private boolean hasRoom() {
+        return window.room(lifecycle.settings()) > 0;
+    }
+}

@@ -1,0 +1,51 @@
+package io.chronik.queues.partition.keys;
+
+/// A first-in, first-out queue of offsets in one array.
+final class OffsetQueue {
+    private static final long[] EMPTY = {};
+
+    private long[] offsets = EMPTY;
+    private int head;
+    private int tail;
+
+    int size() {
+        return tail - head;
+    }
+
+    boolean isEmpty() {
+        return head == tail;
+    }
+
+    long first() {
+        return offsets[head];
+    }
+
+    void add(long offset) {
+        if (tail == offsets.length) resize();
+        offsets[tail++] = offset;
+    }
+
+    long removeFirst() {
+        long first = offsets[head++];
+        if (size() < offsets.length / 4) resize();
+        return first;
+    }
+
+    void remove(long offset) {
+        for (int at = head; at < tail; at++) {
+            if (offsets[at] != offset) continue;
+            System.arraycopy(offsets, head, offsets, head + 1, at - head);
+            removeFirst();
+            return;
+        }
+    }
+
+    private void resize() {
+        int size = size();
+        long[] resized = new long[size + size / 2 + 1];
+        System.arraycopy(offsets, head, resized, 0, size);
+        offsets = resized;
+        head = 0;
+        tail = size;
+    }
+}

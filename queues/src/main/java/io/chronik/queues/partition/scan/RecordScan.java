@@ -1,0 +1,88 @@
+package io.chronik.queues.partition.scan;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.batch.RecordReader;
+import io.chronik.log.batch.RecordReader.UnreadableBatchException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the key hash and the due time of each record in a batch. It decompresses through a small window, so its
+/// memory does not depend on the size of the batch or its records.
+public final class RecordScan {
+    /// The hash of a record without a key, or of any record if keys are not read.
+    public static final long NO_KEY = 0;
+
+    /// Keys that agree in so many bytes count as one key.
+    private static final int HASHED_KEY_BYTES = 16 * 1024;
+
+    private final boolean readsKeys;
+    private final List<ByteBuffer> headerNames;
+    private final long maxDelayMs;
+
+    public interface Visitor {
+        /// Returns whether to go on.
+        ///
+        /// @param dueMs a result of [DueTime]
+        boolean visit(long offset, long keyHash, long dueMs);
+    }
+
+    private RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long maxDelayMs) {
+        this.readsKeys = readsKeys;
+        this.headerNames = headerNames;
+        this.maxDelayMs = maxDelayMs;
+    }
+
+    public static RecordScan ofKeys() {
+        return new RecordScan(true, List.of(), -1);
+    }
+
+    /// @param maxDelayMs negative if unlimited
+    public static RecordScan ofDueTimes(String header, long maxDelayMs, boolean withKeys) {
+        return new RecordScan(withKeys, List.of(ByteBuffer.wrap(header.getBytes(UTF_8))), maxDelayMs);
+    }
+
+    /// Visits the records of a deliverable batch from `firstOffset` on. If the batch is corrupt, its remaining offsets
+    /// have neither a key nor a due time: they are delivered, and the consumer reports the corruption.
+    ///
+    /// @return the offset at which the visitor stopped, or the one after the batch
+    public long scan(LogRead.Batch batch, long firstOffset, Visitor visitor) {
+        ByteBuffer bytes = batch.bytes().slice(batch.at(), batch.sizeBytes());
+        long next = Math.max(firstOffset, batch.baseOffset());
+        try (RecordReader reader = RecordReader.over(bytes, Caps.NONE, readsKeys ? HASHED_KEY_BYTES : 0, headerNames)) {
+            for (int left = BatchHeader.recordCount(bytes, 0); left > 0; left--) {
+                reader.next();
+                long offset = batch.baseOffset() + reader.offsetDelta();
+                if (offset < next || offset > batch.lastOffset()) continue;
+                long keyHash = readsKeys ? hash(reader.key().bytes()) : NO_KEY;
+                if (!visitor.visit(offset, keyHash, dueMs(reader, bytes))) return offset;
+                next = offset + 1;
+            }
+        } catch (UnreadableBatchException corrupt) {
+            for (; next <= batch.lastOffset(); next++) {
+                if (!visitor.visit(next, NO_KEY, DueTime.NONE)) return next;
+            }
+        }
+        return batch.lastOffset() + 1;
+    }
+
+    private long dueMs(RecordReader reader, ByteBuffer batch) {
+        if (headerNames.isEmpty()) return DueTime.NONE;
+        long timestampMs = BatchHeader.isLogAppendTime(batch, 0)
+                ? BatchHeader.maxTimestamp(batch, 0)
+                : BatchHeader.baseTimestamp(batch, 0) + reader.timestampDelta();
+        return DueTime.limit(DueTime.parse(reader.header(0).bytes()), timestampMs, maxDelayMs);
+    }
+
+    /// FNV-1a with 64 bits. The hash is stored, so it must not change. Keys that collide share one order.
+    static long hash(@Nullable ByteBuffer key) {
+        if (key == null) return NO_KEY;
+        long hash = 0xcbf29ce484222325L;
+        int end = key.position() + Math.min(key.remaining(), HASHED_KEY_BYTES);
+        for (int at = key.position(); at < end; at++) hash = (hash ^ (key.get(at) & 0xff)) * 0x100000001b3L;
+        return hash == NO_KEY ? 1 : hash;
+    }
+}

@@ -1,0 +1,9 @@
+package io.chronik.queues.partition.stored;
+
+/// The records that wait behind an earlier record of their key. Every record with this key from `firstOffset` to
+/// `lastOffset` is unfinished, whatever Kafka's ranges say. In an update, a count of 0 removes the key's backlog.
+public record StoredBacklog(long keyHash, long firstOffset, long lastOffset, long count) {
+    public static StoredBacklog removed(long keyHash) {
+        return new StoredBacklog(keyHash, 0, 0, 0);
+    }
+}

@@ -1,0 +1,17 @@
+package io.chronik.queues.partition.stored;
+
+import java.util.List;
+
+/// Describes any number of delayed records in bounded space. A record is unfinished, whatever Kafka's ranges say, if
+/// it lies in a region, the rule applies to it, and its due time and offset come after the cursor.
+///
+/// @param open whether every record since the first region was read under this rule, so that more may be added
+/// @param regions ascending and disjoint
+public record StoredSchedule(DelayRule rule, boolean open, long cursorDueMs, long cursorOffset, List<Region> regions) {
+    public StoredSchedule {
+        regions = List.copyOf(regions);
+    }
+
+    /// Offsets among which `count` records are delayed, none of them due before `earliestDueMs`.
+    public record Region(long firstOffset, long lastOffset, long count, long earliestDueMs) {}
+}

@@ -1,0 +1,123 @@
+package io.chronik.queues.partition;
+
+import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
+import static io.chronik.queues.partition.Acknowledgement.REJECT;
+import static io.chronik.queues.partition.DrivenPartition.MEMBER;
+import static io.chronik.queues.partition.MemoryLog.START_MS;
+import static io.chronik.queues.partition.MemoryLog.keyed;
+import static io.chronik.queues.partition.MemoryLog.plain;
+import static io.chronik.queues.partition.MemoryLog.record;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.queues.partition.QueueSettings.Backoff;
+import io.chronik.queues.partition.QueueSettings.Limits;
+import io.chronik.queues.partition.QueueStatus.Stall;
+import org.junit.jupiter.api.Test;
+
+class OrderPerKeyTest {
+    private final DrivenPartition queue = new DrivenPartition(tuning -> tuning.keyOrder = true);
+
+    @Test
+    void aKeyHasOneRecordInFlightAndRecordsWithoutAKeyAreNotOrdered() {
+        queue.log.append(keyed("x"), keyed("x"), keyed("y"), plain(), plain(), keyed(""), keyed(""));
+
+        assertThat(queue.fetch()).isEqualTo("0x1 2-5x1");
+        assertThat(queue.status().blockedByKey()).isEqualTo(2);
+    }
+
+    @Test
+    void theNextRecordWaitsUntilTheAcceptIsStored() {
+        queue.log.append(keyed("x"), keyed("x"));
+        queue.fetch();
+
+        queue.send(MEMBER, Acknowledgement.of(0, 0, ACCEPT));
+
+        assertThat(queue.fetch()).isEmpty();
+        queue.flush();
+        assertThat(queue.fetch()).isEqualTo("1x1");
+    }
+
+    @Test
+    void aRetryKeepsItsKeyAcrossAFailover() {
+        queue.configure(tuning -> tuning.backoff = new Backoff(100, 100));
+        queue.log.append(keyed("x"), keyed("x"), keyed("x"));
+        queue.fetch();
+        queue.release(0, 0);
+        queue.log.append(keyed("x"), keyed("y"));
+
+        queue.failOver();
+
+        assertThat(queue.fetch()).isEqualTo("4x1");
+        queue.restore();
+        queue.sleep(100);
+        for (int offset = 0; offset <= 3; offset++) {
+            assertThat(queue.fetch()).isEqualTo(offset == 0 ? "0x2" : offset + "x1");
+            queue.accept(offset, offset);
+        }
+    }
+
+    @Test
+    void aDeadLetterFreesItsKeyOnceItIsDurable() {
+        queue.configure(tuning -> tuning.deadLetters = true);
+        queue.log.append(keyed("x"), keyed("x"));
+        queue.fetch();
+        queue.acknowledge(0, 0, REJECT);
+
+        assertThat(queue.fetch()).isEmpty();
+        queue.partition.onDeadLettered(0, 0, queue.nowMs);
+        queue.flush();
+        assertThat(queue.fetch()).isEqualTo("1x1");
+    }
+
+    @Test
+    void aDelayedRecordHoldsBackItsKeyButNotTheWindow() {
+        queue.configure(tuning -> {
+            tuning.delay = true;
+            tuning.maxRecordLocks = 1;
+        });
+        queue.log.append(record("x", START_MS + 100), keyed("x"), record("x", START_MS + 300), keyed("y"));
+
+        assertThat(queue.consumeAll()).isEqualTo(1);
+        queue.sleep(100);
+        assertThat(queue.consumeAll()).isEqualTo(2);
+        queue.sleep(200);
+        assertThat(queue.fetch()).isEqualTo("2x1");
+    }
+
+    @Test
+    void tooManyDelayedKeysStallVisibly() {
+        queue.configure(tuning -> {
+            tuning.delay = true;
+            tuning.limits = new Limits(100, 1);
+        });
+        queue.log.append(record("x", START_MS + 100));
+        queue.log.append(keyed("y"));
+
+        assertThat(queue.fetch()).isEmpty();
+        assertThat(queue.status().stall()).isEqualTo(Stall.DELAYED_KEYS_LIMIT);
+    }
+
+    @Test
+    void turningItOnOrdersTheRecordsThatAreAlreadyInTheWindow() {
+        queue.configure(tuning -> tuning.keyOrder = false);
+        queue.log.append(keyed("x"), keyed("x"), keyed("x"));
+        queue.fetch();
+        queue.release(1, 2);
+
+        queue.configure(tuning -> tuning.keyOrder = true);
+
+        assertThat(queue.fetch()).isEmpty();
+        queue.accept(0, 0);
+        assertThat(queue.fetch()).isEqualTo("1x2");
+    }
+
+    @Test
+    void turningItOffDeliversTheBacklogs() {
+        queue.log.append(keyed("x"), keyed("x"), keyed("x"));
+        queue.fetch();
+
+        queue.configure(tuning -> tuning.keyOrder = false);
+
+        assertThat(queue.fetch()).isEqualTo("1-2x1");
+    }
+}

@@ -1,0 +1,38 @@
+package io.chronik.queues.partition;
+
+import io.chronik.queues.partition.QueueSettings.Backoff;
+import io.chronik.queues.partition.QueueSettings.Delay;
+import io.chronik.queues.partition.QueueSettings.Limits;
+
+/// Mutable [QueueSettings], with Kafka's defaults.
+final class Tuning {
+    static final long LOCK_MS = 30_000;
+    static final long RETENTION_MS = 604_800_000;
+
+    int deliveryCountLimit = 5;
+    int maxRecordLocks = 2_000;
+    QueueSettings.Window window = QueueSettings.Window.RECORDS;
+    boolean renew = true;
+    boolean deadLetters;
+    Backoff backoff = Backoff.OFF;
+    boolean delay;
+    String header = MemoryLog.DUE_HEADER;
+    long retentionMs = RETENTION_MS;
+    boolean keyOrder;
+    Limits limits = Limits.DEFAULTS;
+
+    QueueSettings settings() {
+        Delay delays = new Delay(delay, header, retentionMs);
+        return new QueueSettings(
+                LOCK_MS,
+                deliveryCountLimit,
+                maxRecordLocks,
+                window,
+                renew,
+                deadLetters,
+                backoff,
+                delays,
+                keyOrder,
+                limits);
+    }
+}

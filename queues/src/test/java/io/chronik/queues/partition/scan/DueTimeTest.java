@@ -1,0 +1,81 @@
+package io.chronik.queues.partition.scan;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// `-Dcorruption.scale=N` fuzzes N times as long.
+class DueTimeTest {
+    private static final long DUE_MS = Instant.parse("2027-01-15T08:00:00Z").toEpochMilli();
+
+    @Test
+    void allThreeFormsGiveTheSameTime() {
+        assertThat(parse(" " + DUE_MS + "\n")).isEqualTo(DUE_MS);
+        assertThat(DueTime.parse(ByteBuffer.allocate(8).putLong(0, DUE_MS))).isEqualTo(DUE_MS);
+        assertThat(parse("2027-01-15T08:00:00Z")).isEqualTo(DUE_MS);
+        assertThat(parse("2027-01-15T09:00+01:00")).isEqualTo(DUE_MS);
+    }
+
+    @Test
+    void eightDigitsAreTextAndFractionsAreRoundedUp() {
+        assertThat(parse("12345678")).isEqualTo(12_345_678);
+        assertThat(parse("2027-01-15T08:00:00.000001Z")).isEqualTo(DUE_MS + 1);
+        assertThat(parse("1901-01-01T00:00:00Z")).isZero();
+    }
+
+    @Test
+    void anythingElseIsMalformed() {
+        for (String text : List.of("", " ", "-5", "1.8e12", "tomorrow", "2027-01-15T08:00:00", "2027-02-30T08:00Z")) {
+            assertThat(parse(text)).as(text).isEqualTo(DueTime.MALFORMED);
+        }
+        assertThat(DueTime.parse(ByteBuffer.allocate(8).putLong(0, -1))).isEqualTo(DueTime.MALFORMED);
+        assertThat(DueTime.parse(UTF_16.encode("123"))).isEqualTo(DueTime.MALFORMED);
+        assertThat(DueTime.parse(null)).isEqualTo(DueTime.NONE);
+    }
+
+    @Test
+    void aTimeBeyondRetentionOrInTheWrongUnitIsTooDistant() {
+        assertThat(DueTime.limit(DUE_MS, DUE_MS - 10, 10)).isEqualTo(DUE_MS);
+        assertThat(DueTime.limit(DUE_MS, DUE_MS - 11, 10)).isEqualTo(DueTime.TOO_DISTANT);
+        assertThat(DueTime.limit(DUE_MS, -1, 10)).isEqualTo(DUE_MS);
+        for (String text : List.of(DUE_MS + "000", "9".repeat(40), "+999999999-01-01T00:00Z")) {
+            assertThat(DueTime.limit(parse(text), DUE_MS, -1)).as(text).isEqualTo(DueTime.TOO_DISTANT);
+        }
+    }
+
+    @Test
+    void mutatedHeadersGiveATimeOrMalformed() {
+        Random random = new Random(1);
+        List<byte[]> seeds = List.of(
+                Long.toString(DUE_MS).getBytes(UTF_8),
+                "2027-01-15T09:00:00.123456789+01:00".getBytes(UTF_8),
+                ByteBuffer.allocate(8).putLong(DUE_MS).array());
+        for (int i = 0; i < 5_000 * Integer.getInteger("corruption.scale", 1); i++) {
+            byte[] seed = seeds.get(i % seeds.size());
+            byte[] bytes = Arrays.copyOf(seed, random.nextBoolean() ? seed.length : 1 + random.nextInt(70));
+            for (int edits = random.nextInt(4); edits > 0; edits--) {
+                int value = random.nextBoolean() ? random.nextInt(256) : "0159+-:.TZ".charAt(random.nextInt(10));
+                bytes[random.nextInt(bytes.length)] = (byte) value;
+            }
+            ByteBuffer header = ByteBuffer.wrap(bytes);
+
+            long dueMs = DueTime.parse(header);
+
+            assertThat(dueMs >= 0 || dueMs == DueTime.MALFORMED)
+                    .as(Arrays.toString(bytes))
+                    .isTrue();
+            assertThat(header.position()).isZero();
+        }
+    }
+
+    private static long parse(String text) {
+        return DueTime.parse(UTF_8.encode(text));
+    }
+}
