@@ -8,6 +8,7 @@ import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.recovery.Survivor;
+import io.chronik.queues.state.StoredShareStates;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.recovery.InternalFormats;
 import io.chronik.server.recovery.LogRepair;
@@ -35,8 +36,8 @@ import org.apache.kafka.common.Uuid;
 ///
 /// [RecoveryOracle] checks the recovery itself, and the usual [Oracle] checks the recovered cluster.
 public final class RecoverySimulation {
-    private static final InternalFormats FORMATS =
-            new InternalFormats(new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of());
+    private static final InternalFormats FORMATS = new InternalFormats(
+            new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of(), new StoredShareStates());
     private static final int FIRST_NEW_CLIENT = 11;
     private static final int STEP_MS = 100;
     private static final int PATIENCE_MS = 15_000;

@@ -8,6 +8,7 @@ import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
 import io.chronik.groups.coordinator.StoredOffsets;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.queues.state.StoredShareStates;
 import io.chronik.registry.state.StoredSchemaIds;
 import io.chronik.server.recovery.ClusterRecovery;
 import io.chronik.server.recovery.InternalFormats;
@@ -93,7 +94,8 @@ final class RecoverCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--max-replication-factor must be at least 1");
         var request = new ClusterRecovery.Request(
                 directories, dryRun, !skipProbe, maxReplicationFactor, System.currentTimeMillis());
-        var formats = new InternalFormats(new StoredOffsets(), new StoredTransactions(), new StoredSchemaIds());
+        var formats = new InternalFormats(
+                new StoredOffsets(), new StoredTransactions(), new StoredSchemaIds(), new StoredShareStates());
         try (ClusterRecovery recovery = ClusterRecovery.prepare(request, formats)) {
             if (!output.isJson()) RecoveryText.print(recovery.report(), output.out());
             else if (!dryRun && !yes) RecoveryText.print(recovery.report(), output.err());

@@ -49,7 +49,12 @@ public final class Apis implements RequestHandler {
             ApiKeys.OFFSET_FOR_LEADER_EPOCH,
             ApiKeys.DESCRIBE_CLUSTER,
             ApiKeys.ADD_PARTITIONS_TO_TXN,
-            ApiKeys.WRITE_TXN_MARKERS);
+            ApiKeys.WRITE_TXN_MARKERS,
+            ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
+            ApiKeys.READ_SHARE_GROUP_STATE,
+            ApiKeys.WRITE_SHARE_GROUP_STATE,
+            ApiKeys.DELETE_SHARE_GROUP_STATE,
+            ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY);
 
     static {
         ControllerRequests.OF_NODES.forEach(what -> NODES_ONLY.add(what.api()));

@@ -20,14 +20,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.server.share.SharePartitionKey;
 
 /// The coordinators of a node. Features add theirs while they are installed; from then on any thread may use this.
 ///
 /// Groups and transactions need each other: a transactional offset commit is verified by the transaction
 /// coordinator, and its marker is written by the group coordinator. Both directions pass through this class
-/// ([#verifier()] and [#participant]), so that neither feature depends on the other.
+/// ([#verifier()] and [#participant]), so that neither feature depends on the other. Share groups reach
+/// their stored state in the same way ([#shareStates()]).
 public final class Coordinators implements AutoCloseable {
     private final int nodeId;
     private final MetadataService metadata;
@@ -40,6 +43,9 @@ public final class Coordinators implements AutoCloseable {
     private final Map<String, TransactionParticipant> participants = new ConcurrentHashMap<>();
     private volatile TransactionVerifier.Coordinators transactions =
             (_, _, _) -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+    private volatile Supplier<ShareStateAdmin> shareStates = () -> {
+        throw new UnsupportedVersionException("This node has no share coordinator.");
+    };
 
     /// @param leadership subscribes to the leadership changes of this node's replicas
     public Coordinators(
@@ -77,16 +83,23 @@ public final class Coordinators implements AutoCloseable {
     /// the first request that needs it, or as soon as the topic exists. The topic is created on first use.
     public CoordinatorTopic add(String topicName, Supplier<Coordinator<?>> coordinator) {
         LazyCoordinator lazy = new LazyCoordinator(topicName, coordinator);
-        all.add(lazy);
-        metadata.addListener(lazy);
-        leadership.accept(new CoordinatorElections(topicName, lazy));
+        subscribe(lazy);
         return new CoordinatorTopic(metadata, lazy, nodeId, timers);
     }
 
     /// Like [#add(String, Supplier)], for a coordinator that clients locate with FindCoordinator.
     public void add(CoordinatorType type, String topicName, Supplier<Coordinator<?>> coordinator) {
         if (topics.containsKey(type)) throw new IllegalArgumentException("two coordinators have the type " + type);
-        topics.put(type, add(topicName, coordinator));
+        LazyCoordinator lazy = new LazyCoordinator(topicName, coordinator);
+        // First, because the first image may build the coordinator, which then asks for its topic.
+        topics.put(type, new CoordinatorTopic(metadata, lazy, nodeId, timers));
+        subscribe(lazy);
+    }
+
+    private void subscribe(LazyCoordinator lazy) {
+        all.add(lazy);
+        metadata.addListener(lazy);
+        leadership.accept(new CoordinatorElections(lazy.topicName(), lazy));
     }
 
     public void addParticipant(String topicName, TransactionParticipant participant) {
@@ -96,6 +109,21 @@ public final class Coordinators implements AutoCloseable {
     /// Sets how [#verifier()] reaches the transaction coordinator. Without one, transactional writes are rejected.
     public void verifyTransactionsWith(TransactionVerifier.Coordinators client) {
         transactions = client;
+    }
+
+    /// Sets how the group coordinator reaches the share coordinator.
+    public void storeShareStatesWith(Supplier<ShareStateAdmin> admin) {
+        shareStates = admin;
+    }
+
+    /// The first call may build the share coordinator's client.
+    public ShareStateAdmin shareStates() {
+        return shareStates.get();
+    }
+
+    /// The text whose hash places a share partition in `__share_group_state`. It is Kafka's, in any locale.
+    public static String keyOf(SharePartitionKey key) {
+        return key.groupId() + ':' + key.topicId() + ':' + key.partition();
     }
 
     /// The partitions of internal topics that this node leads.

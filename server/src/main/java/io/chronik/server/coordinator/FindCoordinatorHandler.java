@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.apache.kafka.server.share.SharePartitionKey;
 import org.jspecify.annotations.Nullable;
 
 /// Handles FindCoordinator: returns the leader of the key's partition of the coordinator's topic, and creates that
@@ -37,9 +38,10 @@ record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresse
         CoordinatorType type = CoordinatorType.forId(data.keyType());
         CompletableFuture<List<Coordinator>> coordinators = available
                 .find(type)
+                .filter(_ -> type != CoordinatorType.SHARE || version >= FIRST_SHARE_VERSION)
                 .map(topic -> topic.ready()
                         .handle((_, failure) -> failure == null
-                                ? coordinators(topic, keys, request.connection())
+                                ? coordinators(topic, type, keys, request.connection())
                                 : refused(
                                         keys,
                                         Errors.COORDINATOR_NOT_AVAILABLE,
@@ -54,10 +56,27 @@ record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresse
                 keys, Errors.INVALID_REQUEST, version < FIRST_SHARE_VERSION ? null : "Share groups are not served.");
     }
 
-    private List<Coordinator> coordinators(CoordinatorTopic topic, List<String> keys, ClientConnection connection) {
+    private List<Coordinator> coordinators(
+            CoordinatorTopic topic, CoordinatorType type, List<String> keys, ClientConnection connection) {
         List<Coordinator> found = new ArrayList<>(keys.size());
-        for (String key : keys) found.add(coordinator(key, topic.leaderFor(key), connection));
+        for (String key : keys) {
+            found.add(
+                    type == CoordinatorType.SHARE
+                            ? shareCoordinator(topic, key, connection)
+                            : coordinator(key, topic.leaderFor(key), connection));
+        }
         return found;
+    }
+
+    /// The key is `group:topicId:partition`.
+    private Coordinator shareCoordinator(CoordinatorTopic topic, String key, ClientConnection connection) {
+        SharePartitionKey parsed;
+        try {
+            parsed = SharePartitionKey.getInstance(key);
+        } catch (IllegalArgumentException malformed) {
+            return refused(key, Errors.INVALID_REQUEST, null);
+        }
+        return coordinator(key, topic.leaderFor(Coordinators.keyOf(parsed)), connection);
     }
 
     private Coordinator coordinator(String key, int leader, ClientConnection connection) {

@@ -20,6 +20,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
             Purpose.REPLICA,
             Purpose.TRANSACTIONS,
             Purpose.MARKERS,
+            Purpose.SHARE_STATE,
             Purpose.REGISTRY_WRITES,
             Purpose.REGISTRY_READS,
             Purpose.REGISTRY_PROBES);

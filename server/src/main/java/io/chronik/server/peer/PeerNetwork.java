@@ -19,6 +19,12 @@ public interface PeerNetwork extends AutoCloseable {
         TRANSACTIONS,
         /// Transaction markers, where one partition with slow replicas delays all later responses.
         MARKERS,
+        /// Reads and writes of share partitions' state by their leaders.
+        SHARE_STATE,
+        /// What the group coordinator asks of that state.
+        SHARE_ADMIN,
+        /// The end offsets from which a share group's lag is computed.
+        END_OFFSETS,
         /// Changes of the schema registry, forwarded to its leader.
         REGISTRY_WRITES,
         /// Reads of the schema registry's log from its leader.

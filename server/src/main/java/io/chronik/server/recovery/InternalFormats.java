@@ -5,13 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongBiFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// The record formats of the internal topics, which belong to the features. A method may throw a `RuntimeException` for
 /// a record that it cannot parse, and may consume its buffers.
-public record InternalFormats(Offsets offsets, Transactions transactions, SchemaIds schemaIds) {
+public record InternalFormats(
+        Offsets offsets, Transactions transactions, SchemaIds schemaIds, ShareStates shareStates) {
 
     /// `__consumer_offsets`
     public interface Offsets {
@@ -32,6 +34,19 @@ public record InternalFormats(Offsets offsets, Transactions transactions, Schema
     /// `__transaction_state`
     public interface Transactions {
         TransactionOutcomes.CoordinatorState state(ByteBuffer key, ByteBuffer value);
+    }
+
+    /// `__share_group_state`, in which a state is a snapshot and the updates after it.
+    public interface ShareStates {
+        /// @param reachedOffset the offset after the last one that the state mentioned
+        /// @param snapshot makes the state end at the end of its partition
+        record Rewind(String group, Uuid topicId, int partition, long reachedOffset, SimpleRecord snapshot) {}
+
+        /// The states that mention offsets beyond their partition's end.
+        ///
+        /// @param records all of one partition of the topic, in order. Those that cannot be parsed are skipped.
+        /// @param endOffsets `Long.MAX_VALUE` for a partition that is to be left alone
+        List<Rewind> rewind(List<SimpleRecord> records, ToLongBiFunction<Uuid, Integer> endOffsets, long nowMs);
     }
 
     /// The schema registry's topic.

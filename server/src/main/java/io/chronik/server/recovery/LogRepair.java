@@ -29,13 +29,15 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 
 /// Makes the surviving logs agree with each other, by appending to the replicas that the plan has chosen as leaders.
 ///
 /// 1. Each open transaction gets a marker, so that none hangs.
 /// 2. The coordinator forgets all transactional ids. Its producer epochs may be older than those in the partitions, and
 ///    no producer may commit a transaction that has lost records.
-/// 3. Group offsets beyond a partition's end move back to it, or the group would skip the next records.
+/// 3. Group offsets beyond a partition's end move back to it, or the group would skip the next records. The state
+///    of a share group is cut off there in the same way.
 /// 4. The schema registry skips ids, because records may carry ids that it has lost.
 ///
 /// It never removes a record. Each step is durable before the next begins, and after a crash a new plan and a new
@@ -95,6 +97,7 @@ public final class LogRepair {
         forEach(partition -> !partition.log().open().isEmpty() && !isMirror(partition), this::endTransactions);
         forEach(isOf(Topic.TRANSACTION_STATE_TOPIC_NAME), this::forgetTransactionalIds);
         forEach(isOf(Topic.GROUP_METADATA_TOPIC_NAME), this::rewindOffsets);
+        forEach(isOf(Topic.SHARE_GROUP_STATE_TOPIC_NAME), this::rewindShareStates);
         forEach(isOf(InternalTopics.SCHEMAS), this::skipSchemaIds);
         return new Result(ended, transactionalIdCount, rewound, List.copyOf(groupsAtRisk));
     }
@@ -163,6 +166,40 @@ public final class LogRepair {
         rewound.add(new RewoundOffset(
                 key.group(), key.partition().topic(), key.partition().partition(), commit.offset(), end));
         return Optional.of(formats.offsets().withOffset(value, end));
+    }
+
+    private void rewindShareStates(RecoveredPartition partition, PartitionLog log) throws IOException {
+        List<SimpleRecord> records = new ArrayList<>();
+        NewestValues.forEach(
+                log.view(),
+                (_, record) -> records.add(
+                        new SimpleRecord(Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()))));
+        var rewinds = formats.shareStates()
+                .rewind(
+                        records,
+                        (topicId, index) -> consumed(topicId, index)
+                                .map(one -> one.log().endOffset())
+                                .orElse(Long.MAX_VALUE),
+                        leader(partition).nowMs());
+        for (InternalFormats.ShareStates.Rewind rewind : rewinds) {
+            RecoveredPartition consumed =
+                    consumed(rewind.topicId(), rewind.partition()).orElseThrow();
+            rewound.add(new RewoundOffset(
+                    rewind.group(),
+                    consumed.id().topic(),
+                    rewind.partition(),
+                    rewind.reachedOffset(),
+                    consumed.log().endOffset()));
+            append(partition, log, List.of(rewind.snapshot()));
+        }
+    }
+
+    /// Empty for a mirror, and for a partition that no longer exists.
+    private Optional<RecoveredPartition> consumed(Uuid topicId, int index) {
+        return plan.image()
+                .topic(topicId)
+                .map(topic -> byName.get(new TopicPartition(topic.name(), index)))
+                .filter(consumed -> !isMirror(consumed));
     }
 
     private void skipSchemaIds(RecoveredPartition partition, PartitionLog log) throws IOException {

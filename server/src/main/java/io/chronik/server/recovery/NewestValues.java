@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -31,7 +32,7 @@ final class NewestValues {
 
     static Map<ByteBuffer, ByteBuffer> of(LogView log) throws IOException {
         NewestValues values = new NewestValues();
-        for (long offset = log.startOffset(); offset < log.endOffset(); ) offset = values.read(log, offset);
+        forEach(log, values::apply);
         Map<ByteBuffer, ByteBuffer> live = new LinkedHashMap<>();
         values.committed.forEach((key, written) -> {
             if (written.value() != null) live.put(key, written.value());
@@ -39,12 +40,18 @@ final class NewestValues {
         return live;
     }
 
+    /// Every record in order, for a topic whose state is not the newest value of each key. A record is valid only
+    /// during the call.
+    static void forEach(LogView log, BiConsumer<RecordBatch, Record> reader) throws IOException {
+        for (long offset = log.startOffset(); offset < log.endOffset(); ) offset = read(log, offset, reader);
+    }
+
     /// Returns the offset to continue at.
-    private long read(LogView log, long offset) throws IOException {
+    private static long read(LogView log, long offset, BiConsumer<RecordBatch, Record> reader) throws IOException {
         try (LogSlice slice = log.read(offset, log.endOffset(), READ_BYTES, true)) {
             long next = log.endOffset();
             for (RecordBatch batch : MemoryRecords.readableRecords(slice.copy()).batches()) {
-                for (Record record : batch) apply(batch, record);
+                for (Record record : batch) reader.accept(batch, record);
                 next = batch.nextOffset();
             }
             return next;

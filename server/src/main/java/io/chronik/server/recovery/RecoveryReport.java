@@ -112,6 +112,10 @@ public record RecoveryReport(
         share(plan, Topic.GROUP_METADATA_TOPIC_NAME)
                 .ifPresent(share -> warnings.add("Group offsets: " + share + " did not survive in sync. A group whose"
                         + " offsets are lost starts where auto.offset.reset says."));
+        share(plan, Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                .ifPresent(share -> warnings.add("Share groups: " + share + " did not survive in sync. Accepted records"
+                        + " may be delivered again. A group whose state is lost gets no records until you reset its"
+                        + " offsets."));
     }
 
     private static void transactions(RecoveryPlan plan, LogRepair.Result repairs, List<String> warnings) {

@@ -11,6 +11,7 @@ import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
 import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.api.internal.RaftHandler;
+import io.chronik.server.api.records.ListOffsetsHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
@@ -35,7 +36,11 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
         RaftHandler.APIS.forEach(api -> apis.add(api, raft));
         new InternalControllerHandlers(controller).handlers().forEach(apis::add);
         ofFeatures.forNodes().forEach(apis::add);
-        apis.add(ApiKeys.FETCH, fetch(raft));
+        PartitionLookup lookup = new PartitionLookup(controller, node.replicas().registry());
+        apis.add(ApiKeys.FETCH, fetch(raft, lookup));
+        apis.add(
+                ApiKeys.LIST_OFFSETS,
+                new ListOffsetsHandler(lookup, node.resources().lanes().workers()));
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 new ProtocolExtensions(Map.of(
@@ -54,10 +59,8 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                 feature -> FeatureUpdates.level(controller.image(), feature)));
     }
 
-    private ApiHandler fetch(RaftHandler raft) {
+    private ApiHandler fetch(RaftHandler raft, PartitionLookup lookup) {
         MetadataQuorum quorum = node.quorum();
-        PartitionLookup lookup =
-                new PartitionLookup(quorum.controller(), node.replicas().registry());
         ReplicaFetchHandler replicas = new ReplicaFetchHandler(
                 (topicId, partition) -> lookup.find("", topicId, partition),
                 quorum.controller()::image,

@@ -28,6 +28,8 @@ final class ClusterApiAuthorization {
     private static final Permission DESCRIBE_GROUP = Permission.of(ResourceType.GROUP, AclOperation.DESCRIBE);
     private static final Permission DESCRIBE_TRANSACTION =
             Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.DESCRIBE);
+    private static final Permission CLUSTER_ACTION = Permission.ofCluster(AclOperation.CLUSTER_ACTION);
+    private static final short FIRST_SHARE_VERSION = 6;
 
     private ClusterApiAuthorization() {}
 
@@ -57,7 +59,8 @@ final class ClusterApiAuthorization {
     private static ApiAuthorization<FindCoordinatorRequestData, FindCoordinatorResponseData> findCoordinator() {
         List<Requirement> requirements = List.of(
                 new Requirement(DESCRIBE_GROUP, WhenDenied.REJECT_PART),
-                new Requirement(DESCRIBE_TRANSACTION, WhenDenied.REJECT_PART));
+                new Requirement(DESCRIBE_TRANSACTION, WhenDenied.REJECT_PART),
+                new Requirement(CLUSTER_ACTION, WhenDenied.REJECT_REQUEST));
         return ApiAuthorization.of(ApiKeys.FIND_COORDINATOR, new PermissionCheck<>(requirements, request -> {
             byte type = request.data().keyType();
             if (request.version() < FindCoordinatorRequest.MIN_BATCHED_VERSION) {
@@ -67,6 +70,11 @@ final class ClusterApiAuthorization {
                 return;
             }
             List<String> keys = request.data().coordinatorKeys();
+            boolean ofShares = type == CoordinatorType.SHARE.id() && request.version() >= FIRST_SHARE_VERSION;
+            if (ofShares && !keys.isEmpty() && !request.permissions().authorize(CLUSTER_ACTION.onCluster())) {
+                request.reject(CLUSTER_ACTION.deniedError());
+                return;
+            }
             List<Rejected<String>> rejections =
                     PermissionCheck.removeDenied(keys, (key, _) -> keyOf(type, key), request);
             if (rejections.isEmpty()) return;

@@ -1,0 +1,86 @@
+package io.chronik.queues.state;
+
+import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredRange;
+import io.chronik.queues.partition.stored.StoredState;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// The [StateStore] on the share coordinator. It translates between the share partition's types and Kafka's messages,
+/// and numbers its calls for the [CallOrder].
+final class LeaderStore implements StateStore {
+    private static final long PATIENCE_MS = 8_000;
+
+    private final StateClient client;
+    private final ResetNotices notices;
+    private final AtomicLong sequence = new AtomicLong();
+
+    LeaderStore(StateClient client, ResetNotices notices) {
+        this.client = client;
+        this.notices = notices;
+    }
+
+    @Override
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
+        long number = sequence.incrementAndGet();
+        return client.call(
+                        ReadApi.API,
+                        key,
+                        PATIENCE_MS,
+                        epoch -> StateTags.withStamp(
+                                new ReadShareGroupStateRequestData.PartitionData()
+                                        .setPartition(key.partition())
+                                        .setLeaderEpoch(leaderEpoch),
+                                new CallOrder.Stamp(epoch, number)))
+                .thenApply(LeaderStore::readOf);
+    }
+
+    private static Read readOf(ReadShareGroupStateResponseData.PartitionResult result) {
+        List<StoredRange> ranges = result.stateBatches().stream()
+                .map(range -> new StoredRange(
+                        range.firstOffset(), range.lastOffset(), range.deliveryState(), range.deliveryCount()))
+                .toList();
+        return new Read(
+                result.stateEpoch(), new StoredState(result.startOffset(), ranges, StateTags.extensionOf(result)));
+    }
+
+    @Override
+    public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
+        long number = sequence.incrementAndGet();
+        return client.call(WriteApi.API, key, PATIENCE_MS, epoch -> {
+                    var request = requestOf(write)
+                            .setPartition(key.partition())
+                            .setLeaderEpoch(leaderEpoch)
+                            .setStateEpoch(stateEpoch);
+                    StateTags.withStamp(request, new CallOrder.Stamp(epoch, number));
+                    return StateTags.withExtension(request, write.extension());
+                })
+                .thenAccept(_ -> {});
+    }
+
+    private static WriteShareGroupStateRequestData.PartitionData requestOf(StateWrite write) {
+        var request = new WriteShareGroupStateRequestData.PartitionData()
+                .setStartOffset(write.startOffset())
+                .setDeliveryCompleteCount(write.deliveryCompleteCount());
+        for (StoredRange range : write.ranges()) {
+            request.stateBatches()
+                    .add(new WriteShareGroupStateRequestData.StateBatch()
+                            .setFirstOffset(range.firstOffset())
+                            .setLastOffset(range.lastOffset())
+                            .setDeliveryState(range.state())
+                            .setDeliveryCount(range.deliveryCount()));
+        }
+        return request;
+    }
+
+    @Override
+    public void onReset(Consumer<SharePartitionKey> listener) {
+        notices.addListener(listener);
+    }
+}

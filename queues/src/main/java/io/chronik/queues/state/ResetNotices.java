@@ -1,0 +1,74 @@
+package io.chronik.queues.state;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// Tells the leader of a partition that an operator has reset or deleted a share group's state for it. Otherwise it
+/// would deliver from the old position until its next write is fenced. Any thread.
+final class ResetNotices implements ApiHandler {
+    static final int TAG = 30_075;
+
+    private static final int TIMEOUT_MS = 2_000;
+    private static final Extension<Reset, Noted> EXTENSION =
+            new Extension<>(TAG, "share groups", Reset.class, Noted.class);
+
+    private final int nodeId;
+    private final MetadataService metadata;
+    private final PeerNetwork peers;
+    private final List<Consumer<SharePartitionKey>> listeners = new CopyOnWriteArrayList<>();
+
+    private record Reset(String groupId, Uuid topicId, int partition) {}
+
+    private record Noted() {}
+
+    ResetNotices(int nodeId, MetadataService metadata, PeerNetwork peers) {
+        this.nodeId = nodeId;
+        this.metadata = metadata;
+        this.peers = peers;
+    }
+
+    void addListener(Consumer<SharePartitionKey> listener) {
+        listeners.add(listener);
+    }
+
+    /// Completes when the leader has been told, or could not be reached.
+    CompletableFuture<Void> send(SharePartitionKey key) {
+        int leader = metadata.image()
+                .partition(key.topicIdPartition())
+                .map(PartitionImage::leader)
+                .orElse(PartitionImage.NO_LEADER);
+        if (leader == nodeId) tell(key);
+        if (leader == nodeId || leader == PartitionImage.NO_LEADER) return CompletableFuture.completedFuture(null);
+        var request = EXTENSION.request(new Reset(key.groupId(), key.topicId(), key.partition()));
+        return peers.to(leader, PeerNetwork.Purpose.SHARE_ADMIN)
+                .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
+                .thenAccept(response -> response.release().run())
+                .exceptionally(_ -> null)
+                .toCompletableFuture();
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        Reset reset =
+                EXTENSION.requestIn((DescribeClusterRequestData) request.body().data());
+        tell(SharePartitionKey.getInstance(reset.groupId(), reset.topicId(), reset.partition()));
+        request.reply(new DescribeClusterResponse(EXTENSION.response(new Noted())));
+    }
+
+    private void tell(SharePartitionKey key) {
+        listeners.forEach(listener -> listener.accept(key));
+    }
+}

@@ -1,0 +1,72 @@
+package io.chronik.queues.state;
+
+import io.chronik.base.Lazy;
+import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.authorization.core.ShareStateAuthorization;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.feature.ClusterContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// Plugs the share coordinator into a node, and is the node's [StateStore]. Everything behind it is built on first
+/// use, or as soon as `__share_group_state` exists.
+public final class ShareStates implements StateStore {
+    private final Lazy<StateService> service;
+
+    private ShareStates(Lazy<StateService> service) {
+        this.service = service;
+    }
+
+    public static StateStore install(ClusterContext cluster) {
+        return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), new Lazy<>(() -> build(cluster)));
+    }
+
+    private static StateService build(ClusterContext cluster) {
+        return StateService.onThreads(new StateService.Context(
+                cluster.nodeId(),
+                cluster.node().config().settings().set(),
+                cluster.metadata(),
+                cluster.coordinators(),
+                cluster.peers(),
+                cluster.node().lanes().lane("share-state")));
+    }
+
+    /// The simulator and tests call this with a service of their own making.
+    static StateStore register(
+            ApiRegistry apis, Coordinators coordinators, MetadataService metadata, Lazy<StateService> service) {
+        coordinators.add(
+                CoordinatorType.SHARE,
+                Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+                () -> service.get().coordinator());
+        coordinators.storeShareStatesWith(() -> service.get().admin());
+        metadata.addListener(delta -> {
+            if (service.ifBuilt().isPresent()) service.get().remote().onImage(delta.after());
+        });
+        ApiHandler handler = request -> service.get().handler().handle(request);
+        ShareStateAuthorization.all().forEach(authorization -> apis.addInterBroker(authorization, handler));
+        apis.addInterBrokerExtension(
+                ResetNotices.TAG, request -> service.get().notices().handle(request));
+        return new ShareStates(service);
+    }
+
+    @Override
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
+        return service.get().store().read(key, leaderEpoch);
+    }
+
+    @Override
+    public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
+        return service.get().store().write(key, leaderEpoch, stateEpoch, write);
+    }
+
+    @Override
+    public void onReset(Consumer<SharePartitionKey> listener) {
+        service.get().store().onReset(listener);
+    }
+}

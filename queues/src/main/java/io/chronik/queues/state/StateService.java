@@ -1,0 +1,66 @@
+package io.chronik.queues.state;
+
+import io.chronik.base.Lane;
+import io.chronik.coordinators.Coordinator;
+import io.chronik.coordinators.CoordinatorThreads;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.utils.Time;
+
+/// The parts of the share coordinator and of its client on one node. Building them starts no thread: the coordinator
+/// runs while its topic exists.
+record StateService(
+        Coordinator<StateShards> coordinator,
+        ApiHandler handler,
+        StateStore store,
+        ShareStateAdmin admin,
+        ResetNotices notices,
+        PeerCalls remote) {
+
+    /// @param settings the node's static settings
+    /// @param lane for the client's state and timers
+    record Context(
+            int nodeId,
+            Map<String, String> settings,
+            MetadataService metadata,
+            Coordinators coordinators,
+            PeerNetwork peers,
+            Lane lane) {}
+
+    static StateService onThreads(Context node) {
+        return of(
+                node,
+                CoordinatorThreads.of("share"),
+                (settings, time) -> StateRuntime.threads(settings.library().shareCoordinatorNumThreads(), time));
+    }
+
+    static StateService of(
+            Context node, CoordinatorThreads threads, BiFunction<CoordinatorSettings, Time, StateRuntime> runtime) {
+        CoordinatorSettings settings = new CoordinatorSettings(node.settings());
+        KnownTopics topics = new KnownTopics(node.metadata()::image);
+        Coordinator<StateShards> coordinator = new Coordinator<>(
+                settings.stateTopic(),
+                node.coordinators().log(),
+                threads,
+                ports ->
+                        new StateShards(node.nodeId(), ports, settings, topics, runtime.apply(settings, ports.time())));
+        CoordinatorTopic topic = node.coordinators().topic(CoordinatorType.SHARE);
+        PeerCalls remote = new PeerCalls(node.peers(), node.lane());
+        StateClient client = new StateClient(node.nodeId(), node.metadata(), topic, coordinator, remote, node.lane());
+        ResetNotices notices = new ResetNotices(node.nodeId(), node.metadata(), node.peers());
+        return new StateService(
+                coordinator,
+                new StateHandler(topic, coordinator),
+                new LeaderStore(client, notices),
+                new GroupStore(client, notices),
+                notices,
+                remote);
+    }
+}

@@ -1,0 +1,175 @@
+package io.chronik.queues.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.queues.partition.stored.StateExtension;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupStateResponseData;
+import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
+import org.apache.kafka.common.message.InitializeShareGroupStateResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryResponseData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
+import org.apache.kafka.common.message.WriteShareGroupStateResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorShard;
+import org.apache.kafka.coordinator.share.ShareCoordinatorRecordHelpers;
+import org.apache.kafka.coordinator.share.ShareGroupOffset;
+import org.apache.kafka.coordinator.share.generated.ShareSnapshotKey;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// The operations on one partition of the state topic. Kafka's shard decides them. This class adds the extension to
+/// its records and results, and checks the [CallOrder] of the leaders' calls. An operation that throws changes
+/// nothing.
+final class StateShard implements CoordinatorShard<CoordinatorRecord> {
+    private final StateRecords states;
+    private final CallOrder order;
+    private final KnownTopics topics;
+    private final Pruning pruning;
+    private final Time time;
+
+    StateShard(StateRecords states, CallOrder order, KnownTopics topics, Pruning pruning, Time time) {
+        this.states = states;
+        this.order = order;
+        this.topics = topics;
+        this.pruning = pruning;
+        this.time = time;
+    }
+
+    @Override
+    public void onLoaded(CoordinatorMetadataImage unused) {
+        states.library().onLoaded(topics);
+    }
+
+    @Override
+    public void onUnloaded() {
+        states.library().onUnloaded();
+    }
+
+    @Override
+    public void replay(long offset, long producerId, short producerEpoch, CoordinatorRecord record) {
+        states.replay(offset, record);
+    }
+
+    Pruning pruning() {
+        return pruning;
+    }
+
+    CoordinatorResult<InitializeShareGroupStateResponseData.PartitionResult, CoordinatorRecord> initialize(
+            SharePartitionKey key, InitializeShareGroupStateRequestData.PartitionData request) {
+        var decided = states.library().initializeState(InitializeApi.API.data(StateApi.Request.of(key, request)));
+        if (!decided.records().isEmpty()) order.onInitialized(key);
+        return resultOf(InitializeApi.API, decided);
+    }
+
+    CoordinatorResult<ReadShareGroupStateResponseData.PartitionResult, CoordinatorRecord> read(
+            SharePartitionKey key, ReadShareGroupStateRequestData.PartitionData request) {
+        StateTags.stampOf(request).ifPresent(stamp -> {
+            order.checkEpoch(stamp);
+            if (states.stateOf(key) == null) throw uninitialized(key);
+            order.onRead(key, request.leaderEpoch(), stamp);
+        });
+        var read = resultOf(
+                ReadApi.API,
+                states.library()
+                        .readStateAndMaybeUpdateLeaderEpoch(ReadApi.API.data(StateApi.Request.of(key, request))));
+        if (read.response().errorCode() != Errors.NONE.code()) return read;
+        StateExtension extension = states.extensionOf(key);
+        StateTags.withExtension(read.response(), extension);
+        ShareGroupOffset state = requireNonNull(states.stateOf(key));
+        if (read.records().isEmpty() && state.leaderEpoch() < request.leaderEpoch()) {
+            // After a reset, only the memory of Kafka's shard has the leader epoch. The next coordinator needs it too.
+            ShareGroupOffset fenced = state.builderSupplier()
+                    .setLeaderEpoch(request.leaderEpoch())
+                    .build();
+            return new CoordinatorResult<>(
+                    List.of(StateRecords.snapshot(key, fenced, extension, time.milliseconds())), read.response());
+        }
+        extend(key, read.records(), StateExtension.NONE);
+        return read;
+    }
+
+    CoordinatorResult<WriteShareGroupStateResponseData.PartitionResult, CoordinatorRecord> write(
+            SharePartitionKey key, WriteShareGroupStateRequestData.PartitionData request) {
+        checkRanges(request);
+        StateExtension change = StateTags.extensionOf(request);
+        StateTags.stampOf(request).ifPresent(stamp -> {
+            order.checkEpoch(stamp);
+            ShareGroupOffset state = states.stateOf(key);
+            if (state == null || state.stateEpoch() != request.stateEpoch())
+                throw Errors.FENCED_STATE_EPOCH.exception();
+            order.onWrite(key, request.leaderEpoch(), stamp);
+        });
+        var decided = states.library().writeState(WriteApi.API.data(StateApi.Request.of(key, request)));
+        extend(key, decided.records(), change);
+        pruning.onWrite();
+        return resultOf(WriteApi.API, decided);
+    }
+
+    CoordinatorResult<DeleteShareGroupStateResponseData.PartitionResult, CoordinatorRecord> delete(
+            SharePartitionKey key, DeleteShareGroupStateRequestData.PartitionData request) {
+        var decided = states.library().deleteState(DeleteApi.API.data(StateApi.Request.of(key, request)));
+        if (!decided.records().isEmpty()) order.onDeleted(key);
+        return resultOf(DeleteApi.API, decided);
+    }
+
+    CoordinatorResult<ReadShareGroupStateSummaryResponseData.PartitionResult, CoordinatorRecord> summary(
+            SharePartitionKey key, ReadShareGroupStateSummaryRequestData.PartitionData request) {
+        return resultOf(
+                SummaryApi.API,
+                states.library().readStateSummary(SummaryApi.API.data(StateApi.Request.of(key, request))));
+    }
+
+    /// Removes the share partitions of topics that are gone for good.
+    List<CoordinatorRecord> dropDeletedTopics() {
+        List<CoordinatorRecord> tombstones = new ArrayList<>();
+        for (SharePartitionKey key : states.keys()) {
+            if (topics.topicMetadata(key.topicId()).isPresent()) continue;
+            order.onDeleted(key);
+            tombstones.add(ShareCoordinatorRecordHelpers.newShareStateTombstoneRecord(
+                    key.groupId(), key.topicId(), key.partition()));
+        }
+        return tombstones;
+    }
+
+    /// Kafka's shard writes an update or, now and then, a snapshot in its place.
+    private void extend(SharePartitionKey key, List<CoordinatorRecord> records, StateExtension change) {
+        for (CoordinatorRecord record : records) {
+            boolean whole = record.key() instanceof ShareSnapshotKey;
+            StateTags.withExtension(
+                    record.value().message(), whole ? states.extensionOf(key).merge(change) : change);
+        }
+    }
+
+    /// Kafka's shard would store such a range, and then fail at each merge with it.
+    private static void checkRanges(WriteShareGroupStateRequestData.PartitionData request) {
+        for (WriteShareGroupStateRequestData.StateBatch range : request.stateBatches()) {
+            if (range.firstOffset() > range.lastOffset() || range.lastOffset() == Long.MAX_VALUE) {
+                throw new InvalidRequestException(
+                        "The offsets " + range.firstOffset() + " to " + range.lastOffset() + " are not a range.");
+            }
+        }
+    }
+
+    private static ApiException uninitialized(SharePartitionKey key) {
+        return Errors.GROUP_ID_NOT_FOUND.exception(
+                "The share group has no state for partition " + key.partition() + " of this topic.");
+    }
+
+    private static <R> CoordinatorResult<R, CoordinatorRecord> resultOf(
+            StateApi<?, R> api, CoordinatorResult<? extends ApiMessage, CoordinatorRecord> decided) {
+        return new CoordinatorResult<>(
+                decided.records(), api.resultsIn(decided.response()).getFirst());
+    }
+}

@@ -1,0 +1,169 @@
+package io.chronik.queues.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.ShardPorts;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.coordinator.Coordinators;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorOperationExceptionHelper;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
+import org.apache.kafka.server.share.SharePartitionKey;
+import org.apache.kafka.server.util.timer.TimerTask;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// The share coordinator for one incarnation of the state topic: a [StateShard] for each partition that this node
+/// leads, on Kafka's coordinator runtime. It also runs their [Pruning]. Any thread.
+final class StateShards implements CoordinatorShards {
+    private static final Logger LOG = LoggerFactory.getLogger(StateShards.class);
+
+    private final int nodeId;
+    private final ShardPorts ports;
+    private final CoordinatorSettings settings;
+    private final KnownTopics topics;
+    private final CoordinatorRuntime<StateShard, CoordinatorRecord> runtime;
+    /// By partition. It outlives a shard that the runtime loads again within a leader epoch.
+    private final Map<Integer, CallOrder> orders = new ConcurrentHashMap<>();
+    private volatile int cachedBufferBytes;
+
+    StateShards(int nodeId, ShardPorts ports, CoordinatorSettings settings, KnownTopics topics, StateRuntime threads) {
+        this.nodeId = nodeId;
+        this.ports = ports;
+        this.settings = settings;
+        this.topics = topics;
+        this.runtime = threads.build(ports, settings.library(), () -> cachedBufferBytes, this::shard);
+        scheduleSweep();
+    }
+
+    private StateShard shard(TopicPartition partition, StateRecords states) {
+        Runnable onGrown =
+                () -> prune(partition, write(partition, shard -> shard.pruning().snapshotsBehind()));
+        Pruning pruning = new Pruning(
+                states, ports.time(), settings.library().shareCoordinatorColdPartitionSnapshotIntervalMs(), onGrown);
+        return new StateShard(states, requireNonNull(orders.get(partition.partition())), topics, pruning, ports.time());
+    }
+
+    /// The partition of the state topic that holds `key`.
+    static int partitionFor(SharePartitionKey key, int partitionCount) {
+        return Utils.abs(Coordinators.keyOf(key).hashCode()) % partitionCount;
+    }
+
+    /// Completes, on a coordinator thread, when all that the result shows is committed. A failure is in the result.
+    <P, R> CompletableFuture<R> call(StateApi<P, R> api, SharePartitionKey key, P request) {
+        TopicPartition partition = stateTopic(partitionFor(key, ports.partitionCount()));
+        return schedule(partition, shard -> api.apply(shard, key, request))
+                .exceptionally(failure -> api.failure(key.partition(), errorOf(key, failure)));
+    }
+
+    private static ApiError errorOf(SharePartitionKey key, Throwable failure) {
+        Throwable cause = CoordinatorRequest.causeOf(failure);
+        if (cause instanceof RejectedExecutionException) return new ApiError(Errors.NOT_COORDINATOR);
+        if (Errors.forException(cause) == Errors.MESSAGE_TOO_LARGE) return ApiError.fromThrowable(cause);
+        return CoordinatorOperationExceptionHelper.handleOperationException(
+                "share-state", key, cause, ApiError::new, LOG);
+    }
+
+    private <T> CompletableFuture<T> schedule(
+            TopicPartition partition, Function<StateShard, CoordinatorResult<T, CoordinatorRecord>> operation) {
+        try {
+            return runtime.scheduleWriteOperation("share-state", partition, operation::apply);
+        } catch (RuntimeException shutDown) {
+            return CompletableFuture.failedFuture(shutDown);
+        }
+    }
+
+    private void scheduleSweep() {
+        ports.timer().add(new TimerTask(settings.library().shareCoordinatorTopicPruneIntervalMs()) {
+            @Override
+            public void run() {
+                runtime.activeCoordinators().forEach(StateShards.this::sweep);
+                scheduleSweep();
+            }
+        });
+    }
+
+    private void sweep(TopicPartition partition) {
+        prune(
+                partition,
+                write(partition, StateShard::dropDeletedTopics)
+                        .thenCompose(
+                                _ -> write(partition, shard -> shard.pruning().coldSnapshots())));
+    }
+
+    private CompletableFuture<Void> write(
+            TopicPartition partition, Function<StateShard, List<CoordinatorRecord>> records) {
+        return schedule(partition, shard -> new CoordinatorResult<>(records.apply(shard), false));
+    }
+
+    /// An operation completes when the writes before it are committed, so no record is removed on the strength of a
+    /// snapshot that could still be lost. A failure leaves the records to the next attempt.
+    private void prune(TopicPartition partition, CompletableFuture<Void> snapshots) {
+        var _ = snapshots
+                .thenCompose(_ -> this.<Long>schedule(
+                        partition,
+                        shard -> new CoordinatorResult<>(
+                                List.of(), shard.pruning().firstNeededOffset())))
+                .thenCompose(offset -> offset > ports.log().bounds(partition).startOffset()
+                        ? ports.log().deleteRecords(partition, offset)
+                        : CompletableFuture.completedFuture(null))
+                .exceptionally(failure -> {
+                    boolean passing = CoordinatorRequest.causeOf(failure) instanceof RetriableException;
+                    LOG.atLevel(passing ? Level.DEBUG : Level.WARN)
+                            .addKeyValue("partition", partition)
+                            .setCause(failure)
+                            .log("The state of share groups was not pruned");
+                    return null;
+                });
+    }
+
+    @Override
+    public void load(int partition, int leaderEpoch) {
+        orders.put(partition, new CallOrder(leaderEpoch));
+        runtime.scheduleLoadOperation(stateTopic(partition), leaderEpoch);
+    }
+
+    @Override
+    public void unload(int partition) {
+        orders.put(partition, new CallOrder(-1));
+        runtime.scheduleUnloadOperation(stateTopic(partition), OptionalInt.empty());
+    }
+
+    @Override
+    public void onImage(ClusterImage image) {
+        cachedBufferBytes = settings.cachedBufferBytes(image, nodeId);
+    }
+
+    @Override
+    public CompletableFuture<Void> whenIdle() {
+        return CompletableFuture.allOf(runtime.scheduleReadAllOperation("idle", (_, _) -> true).stream()
+                .map(read -> read.handle((_, _) -> null))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public void shutdown() {
+        Utils.closeQuietly(runtime, StateRuntime.NAME);
+    }
+
+    private static TopicPartition stateTopic(int partition) {
+        return new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, partition);
+    }
+}

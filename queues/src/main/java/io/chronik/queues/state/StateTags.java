@@ -1,0 +1,63 @@
+package io.chronik.queues.state;
+
+import io.chronik.queues.partition.stored.StateExtension;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/// What Chronik adds to the share coordinator's messages and records. Both are tagged fields, which Kafka's code
+/// skips.
+final class StateTags {
+    /// A [CallOrder.Stamp], in the reads and writes of a partition's leader: `coordinatorEpoch int32 | sequence int64`.
+    private static final int STAMP = 30_073;
+
+    /// An encoded [StateExtension]: a change in a write and in an update record, and the whole state in a read's
+    /// result and in a snapshot record.
+    private static final int EXTENSION = 30_074;
+
+    private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;
+
+    private StateTags() {}
+
+    /// Tags must ascend, so this comes before [#withExtension].
+    static <M extends Message> M withStamp(M message, CallOrder.Stamp stamp) {
+        byte[] bytes = ByteBuffer.allocate(STAMP_BYTES)
+                .putInt(stamp.coordinatorEpoch())
+                .putLong(stamp.sequence())
+                .array();
+        message.unknownTaggedFields().add(new RawTaggedField(STAMP, bytes));
+        return message;
+    }
+
+    /// Empty for a request of a client.
+    static Optional<CallOrder.Stamp> stampOf(Message message) {
+        return field(message, STAMP)
+                .filter(bytes -> bytes.length == STAMP_BYTES)
+                .map(ByteBuffer::wrap)
+                .map(bytes -> new CallOrder.Stamp(bytes.getInt(), bytes.getLong()));
+    }
+
+    static <M extends Message> M withExtension(M message, StateExtension extension) {
+        if (!extension.isNone()) message.unknownTaggedFields().add(new RawTaggedField(EXTENSION, extension.encode()));
+        return message;
+    }
+
+    /// @throws InvalidRequestException if the extension is malformed, or of a later version
+    static StateExtension extensionOf(Message message) {
+        try {
+            return field(message, EXTENSION).map(StateExtension::decode).orElse(StateExtension.NONE);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidRequestException(
+                    "The extension of a share partition's state is unreadable: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<byte[]> field(Message message, int tag) {
+        for (RawTaggedField field : message.unknownTaggedFields()) {
+            if (field.tag() == tag) return Optional.of(field.data());
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,95 @@
+package io.chronik.queues.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.queues.partition.stored.StateExtension;
+import io.chronik.queues.partition.stored.StoredRange;
+import io.chronik.server.recovery.InternalFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongBiFunction;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.share.ShareCoordinatorRecordSerde;
+import org.apache.kafka.coordinator.share.ShareGroupOffset;
+import org.apache.kafka.coordinator.share.metrics.ShareCoordinatorMetrics;
+import org.apache.kafka.server.share.SharePartitionKey;
+import org.apache.kafka.server.share.persister.PersisterStateBatch;
+import org.apache.kafka.timeline.SnapshotRegistry;
+
+/// The states in `__share_group_state`, for a recovery of stopped nodes. A partition that has lost its last records
+/// gives their offsets to new ones, which a state that calls those offsets finished would skip.
+public final class StoredShareStates implements InternalFormats.ShareStates {
+    private final ShareCoordinatorRecordSerde serde = new ShareCoordinatorRecordSerde();
+
+    @Override
+    public List<Rewind> rewind(List<SimpleRecord> records, ToLongBiFunction<Uuid, Integer> endOffsets, long nowMs) {
+        StateRecords states = replay(records);
+        List<Rewind> rewinds = new ArrayList<>();
+        for (SharePartitionKey key : states.keys()) {
+            ShareGroupOffset state = requireNonNull(states.stateOf(key));
+            long endOffset = endOffsets.applyAsLong(key.topicId(), key.partition());
+            long reached = state.stateBatches().isEmpty()
+                    ? state.startOffset()
+                    : state.stateBatches().getLast().lastOffset() + 1;
+            if (reached <= endOffset) continue;
+            StateExtension extension = states.extensionOf(key);
+            // An extension cannot be cut, and the ranges call its records finished. So both go, and everything from
+            // the start offset on is delivered again.
+            boolean restarts = !extension.schedules().isEmpty()
+                    || !extension.listed().isEmpty()
+                    || !extension.backlogs().isEmpty();
+            CoordinatorRecord snapshot = restarts
+                    ? StateRecords.snapshot(
+                            key, cutOff(state, Math.min(state.startOffset(), endOffset)), StateExtension.NONE, nowMs)
+                    : StateRecords.snapshot(key, cutOff(state, endOffset), extension, nowMs);
+            var stored = new SimpleRecord(serde.serializeKey(snapshot), serde.serializeValue(snapshot));
+            rewinds.add(new Rewind(key.groupId(), key.topicId(), key.partition(), reached, stored));
+        }
+        return rewinds;
+    }
+
+    private StateRecords replay(List<SimpleRecord> records) {
+        StateRecords states = new StateRecords(
+                new CoordinatorSettings(Map.of()).library(),
+                new SnapshotRegistry(new LogContext()),
+                new ShareCoordinatorMetrics(),
+                new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, 0),
+                Time.SYSTEM);
+        for (SimpleRecord record : records) {
+            try {
+                states.replay(states.endOffset(), serde.deserialize(record.key(), record.value()));
+            } catch (RuntimeException unreadable) {
+                // The coordinator skips it too, and reports it.
+            }
+        }
+        return states;
+    }
+
+    private static ShareGroupOffset cutOff(ShareGroupOffset state, long endOffset) {
+        List<PersisterStateBatch> kept = state.stateBatches().stream()
+                .filter(range -> range.firstOffset() < endOffset)
+                .map(range -> new PersisterStateBatch(
+                        range.firstOffset(),
+                        Math.min(range.lastOffset(), endOffset - 1),
+                        range.deliveryState(),
+                        range.deliveryCount()))
+                .toList();
+        long finished = kept.stream()
+                .filter(range -> range.deliveryState() == StoredRange.ACKNOWLEDGED
+                        || range.deliveryState() == StoredRange.ARCHIVED)
+                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .sum();
+        return state.builderSupplier()
+                .setStartOffset(Math.min(state.startOffset(), endOffset))
+                .setStateBatches(kept)
+                .setDeliveryCompleteCount((int) Math.min(finished, Integer.MAX_VALUE))
+                .build();
+    }
+}

@@ -1,0 +1,51 @@
+package io.chronik.queues.state;
+
+import io.chronik.base.Lane;
+import io.chronik.base.Lazy;
+import io.chronik.coordinators.LaneEvents;
+import io.chronik.coordinators.LaneExecutor;
+import io.chronik.coordinators.LaneThreads;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// The share coordinator and its client without a thread: everything that has one in production runs on lanes, and
+/// time is the lanes'.
+public final class LaneShareStates {
+    private LaneShareStates() {}
+
+    /// Registers the coordinator and its APIs as a node does. `coordinators.shareStates()` then creates, resets and
+    /// deletes states.
+    ///
+    /// @param settings Kafka's `share.coordinator.*`
+    /// @param lanes makes a lane; all of them, and `loads`, have one clock. An append to the coordinators' log
+    ///     may not wait for one of these.
+    public static StateStore on(
+            int nodeId,
+            Map<String, String> settings,
+            ApiRegistry apis,
+            Coordinators coordinators,
+            MetadataService metadata,
+            PeerNetwork peers,
+            Supplier<Lane> lanes,
+            Lane loads) {
+        return ShareStates.register(
+                apis,
+                coordinators,
+                metadata,
+                new Lazy<>(() -> service(
+                        new StateService.Context(nodeId, settings, metadata, coordinators, peers, lanes.get()),
+                        lanes,
+                        loads)));
+    }
+
+    static StateService service(StateService.Context node, Supplier<Lane> lanes, Lane loads) {
+        return StateService.of(
+                node,
+                LaneThreads.of(lanes, loads),
+                (_, _) -> new StateRuntime(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
+    }
+}
