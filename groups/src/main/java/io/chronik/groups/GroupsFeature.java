@@ -7,8 +7,14 @@ import io.chronik.groups.api.GroupAuthorization;
 import io.chronik.groups.api.OffsetAuthorization;
 import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.groups.coordinator.ShareGroups;
 import io.chronik.groups.monitoring.GroupMonitor;
 import io.chronik.groups.monitoring.GroupTimelines;
+import io.chronik.groups.share.ShareAuthorization;
+import io.chronik.groups.share.ShareGroupApis;
+import io.chronik.groups.sharestate.EndOffsets;
+import io.chronik.groups.sharestate.SharePersister;
+import io.chronik.groups.sharestate.SharePorts;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.Coordinators;
@@ -47,7 +53,13 @@ public final class GroupsFeature implements Feature {
 
     @Override
     public void install(ClusterContext cluster) {
-        register(cluster.apis(), cluster.coordinators(), new Lazy<>(() -> build(cluster)));
+        Lazy<GroupApis> groups = new Lazy<>(() -> build(cluster));
+        register(cluster.apis(), cluster.coordinators(), groups);
+        Lazy<ApiHandler> shares =
+                new Lazy<>(() -> buildShares(cluster, groups.get().groups()));
+        ShareAuthorization.all()
+                .forEach(authorization -> cluster.apis()
+                        .add(authorization, request -> shares.get().handle(request)));
     }
 
     /// The simulator and tests call this with a coordinator of their own making.
@@ -61,13 +73,31 @@ public final class GroupsFeature implements Feature {
                 .forEach(authorization -> apis.add(authorization, handler));
     }
 
+    private static ShareGroupApis buildShares(ClusterContext cluster, Groups groups) {
+        return new ShareGroupApis(
+                new ShareGroups(
+                        groups,
+                        cluster.coordinators()::shareStates,
+                        cluster.metadata()::image,
+                        cluster.node().lanes().lane("share-groups")),
+                cluster.coordinators(),
+                cluster.metadata());
+    }
+
     private static GroupApis build(ClusterContext cluster) {
         Groups groups = new Groups(
                 cluster.nodeId(),
                 GroupSettings.of(cluster.node().config().settings().set()),
                 cluster.coordinators().log(),
                 cluster.security().topicAuthorizer(),
-                cluster.memory().pool(MemoryKind.GROUPS));
+                cluster.memory().pool(MemoryKind.GROUPS),
+                new SharePorts(
+                        new SharePersister(cluster.coordinators()::shareStates),
+                        new EndOffsets(
+                                cluster.nodeId(),
+                                cluster.metadata()::image,
+                                cluster.replicas()::find,
+                                cluster.peers())));
         GroupTimelines timelines = new GroupTimelines();
         GroupMonitor monitor = new GroupMonitor(cluster, groups, timelines);
         cluster.sampler().add(monitor);

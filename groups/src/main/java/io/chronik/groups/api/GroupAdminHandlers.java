@@ -30,9 +30,9 @@ import org.apache.kafka.common.requests.ListGroupsResponse;
 
 /// Handles ListGroups, DescribeGroups, ConsumerGroupDescribe and DeleteGroups. Results are in the order of the
 /// request.
-record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
+public record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
     /// Without an authorizer everyone may do everything that exists for a group (KIP-430).
-    private static final int ALL_OPERATIONS = 1 << AclOperation.READ.code()
+    public static final int ALL_OPERATIONS = 1 << AclOperation.READ.code()
             | 1 << AclOperation.DESCRIBE.code()
             | 1 << AclOperation.DELETE.code()
             | 1 << AclOperation.DESCRIBE_CONFIGS.code()
@@ -98,7 +98,7 @@ record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
         return errorCode == Errors.NONE.code();
     }
 
-    private static <T> List<T> inOrder(List<String> groupIds, List<T> groups, Function<T, String> groupIdOf) {
+    public static <T> List<T> inOrder(List<String> groupIds, List<T> groups, Function<T, String> groupIdOf) {
         Map<String, Integer> positions = new HashMap<>();
         for (String groupId : groupIds) positions.putIfAbsent(groupId, positions.size());
         return groups.stream()

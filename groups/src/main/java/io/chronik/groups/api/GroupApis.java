@@ -44,6 +44,10 @@ public final class GroupApis implements ApiHandler, TransactionParticipant {
         this.offsetDelete = new OffsetDeleteHandler(topic, groups, metadata);
     }
 
+    public Groups groups() {
+        return groups;
+    }
+
     public Coordinator<?> coordinator() {
         return groups.coordinator();
     }

@@ -18,8 +18,12 @@ final class ChangingConfig extends AbstractConfig {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final String ASSIGNMENT_INTERVAL =
             GroupCoordinatorConfig.CONSUMER_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
+    private static final String SHARE_INTERVAL = GroupCoordinatorConfig.SHARE_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
     private static final String CACHED_BUFFER = GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_CONFIG;
-    private static final List<String> CHANGING = List.of(ASSIGNMENT_INTERVAL, CACHED_BUFFER);
+    private static final List<String> CHANGING = List.of(ASSIGNMENT_INTERVAL, CACHED_BUFFER, SHARE_INTERVAL);
+
+    /// While true, a share group is assigned without waiting for the node's assignment interval.
+    static final ScopedValue<Boolean> URGENT_SHARE_ASSIGNMENT = ScopedValue.newInstance();
 
     private final Map<String, String> started;
     private volatile Map<String, Integer> changed = Map.of();
@@ -33,6 +37,7 @@ final class ChangingConfig extends AbstractConfig {
     @Override
     @SuppressWarnings("NullAway")
     protected @Nullable Object get(String key) {
+        if (key.equals(SHARE_INTERVAL) && URGENT_SHARE_ASSIGNMENT.orElse(false)) return 0;
         Integer value = changed == null ? null : changed.get(key);
         return value == null ? super.get(key) : value;
     }
@@ -55,6 +60,12 @@ final class ChangingConfig extends AbstractConfig {
                 (_, bytes) -> bytes == GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_DEFAULT
                         ? BatchBuffers.maxCachedBytes(bytes)
                         : bytes);
+        next.computeIfPresent(
+                SHARE_INTERVAL,
+                (_, ms) -> Math.clamp(
+                        ms,
+                        getInt(GroupCoordinatorConfig.SHARE_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
+                        getInt(GroupCoordinatorConfig.SHARE_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
         changed = Map.copyOf(next);
     }
 }

@@ -61,6 +61,10 @@ final class GroupAdmission {
         image = next;
     }
 
+    ClusterImage image() {
+        return image;
+    }
+
     /// The coordinator has stopped, and its timer with it.
     void close() {
         pendingIds.keySet().forEach(this::releasePendingId);
@@ -182,11 +186,12 @@ final class GroupAdmission {
     }
 
     /// Null while the group's partition is not loaded here. The coordinator then answers with the right error.
-    private @Nullable GroupLedger ledgerOf(String groupId) {
+    @Nullable
+    GroupLedger ledgerOf(String groupId) {
         return ledgers.of(Utils.abs(groupId.hashCode()) % partitionCount).orElse(null);
     }
 
-    private <T> CompletableFuture<T> admit(
+    <T> CompletableFuture<T> admit(
             GroupLedger ledger, String groupId, String what, long growth, Supplier<CompletableFuture<T>> request) {
         long groupBytes = ledger.bytesOf(groupId);
         long bytes = groupBytes == 0 ? growth + GroupCosts.group(groupId) : growth;

@@ -23,6 +23,7 @@ import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitValue;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
+import org.apache.kafka.coordinator.group.generated.ShareGroupMetadataKey;
 import org.jspecify.annotations.Nullable;
 
 /// The estimated heap of the groups in one partition of `__consumer_offsets`. Kafka's coordinator does not expose its
@@ -32,6 +33,7 @@ final class GroupLedger {
     /// The kinds of record that a group has, each with any number of keys.
     enum Part {
         OFFSET,
+        SHARE_STATES,
         GROUP,
         MEMBER,
         TARGET_ASSIGNMENT,
@@ -118,6 +120,8 @@ final class GroupLedger {
     /// `producerId` is that of the record's transaction, or -1.
     synchronized void onRecord(long producerId, CoordinatorRecord record) {
         ApiMessage value = record.value() == null ? null : record.value().message();
+        ShareAdmission.entryOf(record.key(), value)
+                .ifPresent(entry -> set(entry.groupId(), entry.key(), entry.bytes()));
         switch (record.key()) {
             case OffsetCommitKey key -> onOffset(producerId, key.group(), key.topic(), key.partition(), value);
             case LegacyOffsetCommitKey key -> onOffset(producerId, key.group(), key.topic(), key.partition(), value);
@@ -125,6 +129,10 @@ final class GroupLedger {
             case ConsumerGroupMetadataKey key -> {
                 if (value == null) onGroupTombstone(key.groupId());
                 else set(key.groupId(), Part.GROUP.key(""), GroupCosts.CONSUMER_GROUP_BYTES);
+            }
+            case ShareGroupMetadataKey key -> {
+                if (value == null) onGroupTombstone(key.groupId());
+                else set(key.groupId(), Part.GROUP.key(""), ShareAdmission.GROUP_BYTES);
             }
             case ConsumerGroupMemberMetadataKey key ->
                 set(

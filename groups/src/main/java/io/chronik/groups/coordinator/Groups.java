@@ -6,6 +6,7 @@ import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.groups.sharestate.SharePorts;
 import io.chronik.metadata.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,12 +61,18 @@ public final class Groups {
     /// `log` serves `__consumer_offsets` on node `nodeId`. Starts nothing.
     /// `authorizer` says which of the topics that fit a pattern a member may know of. `memory` counts and
     /// limits what the groups take.
-    public Groups(int nodeId, GroupSettings settings, CoordinatorLog log, Authorizer authorizer, MemoryPool memory) {
+    public Groups(
+            int nodeId,
+            GroupSettings settings,
+            CoordinatorLog log,
+            Authorizer authorizer,
+            MemoryPool memory,
+            SharePorts shares) {
         this(
                 settings,
                 log,
                 CoordinatorThreads.of("group"),
-                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.of(authorizer), memory));
+                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.of(authorizer), memory, shares));
     }
 
     Groups(
@@ -247,7 +254,7 @@ public final class Groups {
         return ask(shards -> request.apply(shards.library()));
     }
 
-    private <T> CompletableFuture<T> ask(Function<GroupShards, CompletableFuture<T>> request) {
+    <T> CompletableFuture<T> ask(Function<GroupShards, CompletableFuture<T>> request) {
         try {
             return request.apply(coordinator.shards());
         } catch (Throwable e) { // Whatever a request makes the library throw is the answer to that request.

@@ -3,13 +3,8 @@ package io.chronik.groups.coordinator;
 import com.yammer.metrics.core.MetricsRegistry;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.ShardPorts;
-import java.util.Map;
+import io.chronik.groups.sharestate.SharePorts;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorLoader;
@@ -21,19 +16,22 @@ import org.apache.kafka.coordinator.group.GroupCoordinatorService;
 import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetrics;
 import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorRuntimeMetrics;
 import org.apache.kafka.server.authorizer.Authorizer;
-import org.apache.kafka.server.share.persister.NoOpStatePersister;
-import org.apache.kafka.server.util.PartitionMetadataClient;
 
 /// Builds Kafka's group coordinator on our log, timer and metadata.
 final class KafkaGroupCoordinator {
     private KafkaGroupCoordinator() {}
 
     static GroupShards on(
-            ShardPorts ports, int nodeId, GroupSettings settings, Optional<Authorizer> authorizer, MemoryPool memory) {
+            ShardPorts ports,
+            int nodeId,
+            GroupSettings settings,
+            Optional<Authorizer> authorizer,
+            MemoryPool memory,
+            SharePorts shares) {
         ClassicMembers members = new ClassicMembers(ports.timer());
         GroupLedgers ledgers = new GroupLedgers(memory);
         return new GroupShards(
-                library(ports, members, ledgers, nodeId, settings, authorizer),
+                library(ports, members, ledgers, nodeId, settings, authorizer, shares),
                 members,
                 new GroupConfigs(nodeId, settings),
                 ledgers,
@@ -46,7 +44,8 @@ final class KafkaGroupCoordinator {
             GroupLedgers ledgers,
             int nodeId,
             GroupSettings settings,
-            Optional<Authorizer> authorizer) {
+            Optional<Authorizer> authorizer,
+            SharePorts shares) {
         Metrics metrics = new Metrics(ports.time());
         return new GroupCoordinatorService.Builder(nodeId, settings.groups())
                 .withWriter(ledgers.watching(ports.writer(members::letGo)))
@@ -56,29 +55,13 @@ final class KafkaGroupCoordinator {
                 .withCoordinatorRuntimeMetrics(new GroupCoordinatorRuntimeMetrics(metrics))
                 .withGroupCoordinatorMetrics(new GroupCoordinatorMetrics(new MetricsRegistry(), metrics))
                 .withGroupConfigManager(new GroupConfigManager(settings.groups(), settings.shareGroups()))
-                .withPersister(new NoOpStatePersister())
+                .withPersister(shares.persister())
                 .withAuthorizerPlugin(authorizer.map(one -> Plugin.wrapInstance(one, null, "authorizer.class.name")))
-                .withPartitionMetadataClient(new NoShareGroups())
+                .withPartitionMetadataClient(shares.endOffsets())
                 .build();
     }
 
     static CoordinatorLoader<CoordinatorRecord> loader(ShardPorts ports, GroupSettings settings) {
         return ports.loader(new GroupCoordinatorRecordSerde(), settings.groups().offsetsLoadBufferSize());
-    }
-
-    /// Only share groups ask for end offsets, and there are none.
-    static final class NoShareGroups implements PartitionMetadataClient {
-        @Override
-        public Map<TopicPartition, CompletableFuture<OffsetResponse>> listLatestOffsets(
-                Set<TopicPartition> partitions) {
-            return partitions.stream()
-                    .collect(Collectors.toMap(
-                            partition -> partition,
-                            partition -> CompletableFuture.failedFuture(
-                                    new UnsupportedVersionException("share groups are not served"))));
-        }
-
-        @Override
-        public void close() {}
     }
 }

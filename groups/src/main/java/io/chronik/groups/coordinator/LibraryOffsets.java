@@ -28,7 +28,7 @@ final class LibraryOffsets {
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The callers know the fields' types.
-    private static <T> T field(Object owner, String name) {
+    static <T> T field(Object owner, String name) {
         try {
             Field field = owner.getClass().getDeclaredField(name);
             field.setAccessible(true);

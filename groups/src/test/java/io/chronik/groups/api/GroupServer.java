@@ -1,12 +1,18 @@
 package io.chronik.groups.api;
 
 import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
 import io.chronik.groups.GroupsFeature;
 import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.groups.coordinator.InMemoryShareStates;
+import io.chronik.groups.coordinator.ShareGroups;
 import io.chronik.groups.coordinator.UnrestrictedGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
+import io.chronik.groups.share.ShareAuthorization;
+import io.chronik.groups.share.ShareGroupApis;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.api.AdvertisedAddress.Endpoint;
@@ -34,17 +40,19 @@ import org.apache.kafka.common.requests.AbstractResponse;
 
 /// The group APIs of a node of one, asked with requests and answered with responses that have both been through
 /// bytes, so that what a version cannot say does not get through.
-final class GroupServer implements AutoCloseable {
+public final class GroupServer implements AutoCloseable {
     final InMemoryCoordinatorLog log;
-    final InMemoryMetadata metadata = new InMemoryMetadata();
+    public final InMemoryMetadata metadata = new InMemoryMetadata();
     final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
+    public final InMemoryShareStates shares = new InMemoryShareStates();
+    public final MemoryPool memory = MemoryPool.unlimited(MemoryKind.GROUPS);
     private final Coordinators coordinators;
     private final Groups groups;
     private final Lanes lanes = new Lanes((lane, failure) -> {
         throw new AssertionError(lane, failure);
     });
 
-    GroupServer() {
+    public GroupServer() {
         this(new InMemoryCoordinatorLog(), Map.of());
     }
 
@@ -53,13 +61,16 @@ final class GroupServer implements AutoCloseable {
         Map<String, String> settings =
                 new HashMap<>(Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
         settings.putAll(properties);
-        groups = UnrestrictedGroups.on(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log);
+        groups = UnrestrictedGroups.on(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log, memory, shares);
         coordinators = new Coordinators(InMemoryMetadata.NODE_ID, metadata, _ -> log, _ -> {}, lanes.lane("groups"));
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         GroupsFeature.register(
                 apis,
                 coordinators,
                 new Lazy<>(() -> new GroupApis(groups, new GroupTimelines(), coordinators, metadata)));
+        ApiHandler shareApis = new ShareGroupApis(
+                new ShareGroups(groups, () -> shares, metadata::image, lanes.lane("shares")), coordinators, metadata);
+        ShareAuthorization.all().forEach(authorization -> apis.add(authorization, shareApis));
         handlers.putAll(apis.freeze().forClients());
         handlers.put(
                 ApiKeys.FIND_COORDINATOR,
@@ -87,18 +98,18 @@ final class GroupServer implements AutoCloseable {
         }
     }
 
-    CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {
+    public CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {
         RecordedRequest request =
                 new RecordedRequest(RecordedRequest.received(api, version, data), new RecordedConnection());
         Objects.requireNonNull(handlers.get(api)).handle(request);
         return request.sent();
     }
 
-    <T> T ask(ApiKeys api, int version, ApiMessage data, Class<T> type) {
+    public <T> T ask(ApiKeys api, int version, ApiMessage data, Class<T> type) {
         return type.cast(await(send(api, version, data)).data());
     }
 
-    static AbstractResponse await(CompletableFuture<AbstractResponse> answer) {
+    public static AbstractResponse await(CompletableFuture<AbstractResponse> answer) {
         return answer.orTimeout(20, TimeUnit.SECONDS).join();
     }
 

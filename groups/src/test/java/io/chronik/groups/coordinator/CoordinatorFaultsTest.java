@@ -65,7 +65,8 @@ class CoordinatorFaultsTest {
         ClassicMembers members = new ClassicMembers(ports.timer());
         GroupLedgers ledgers = new GroupLedgers(MemoryPool.unlimited(MemoryKind.GROUPS));
         return new GroupShards(
-                library.around(KafkaGroupCoordinator.library(ports, members, ledgers, 1, settings, Optional.empty())),
+                library.around(KafkaGroupCoordinator.library(
+                        ports, members, ledgers, 1, settings, Optional.empty(), new InMemoryShareStates().ports())),
                 members,
                 new GroupConfigs(1, settings),
                 ledgers,

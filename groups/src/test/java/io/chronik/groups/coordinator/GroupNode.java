@@ -88,7 +88,8 @@ final class GroupNode implements AutoCloseable {
                 settings,
                 log,
                 threads,
-                ports -> KafkaGroupCoordinator.on(ports, 1, settings, Optional.empty(), memory));
+                ports -> KafkaGroupCoordinator.on(
+                        ports, 1, settings, Optional.empty(), memory, new InMemoryShareStates().ports()));
     }
 
     static GroupSettings settings(Map<String, String> properties) {

@@ -69,7 +69,7 @@ public final class LaneGroups {
                 runtime,
                 metrics,
                 configs,
-                new KafkaGroupCoordinator.NoShareGroups(),
+                new InMemoryShareStates().ports().endOffsets(),
                 ports.timer(),
                 ports.time());
         return new GroupShards(library, members, new GroupConfigs(nodeId, settings), ledgers, ports);

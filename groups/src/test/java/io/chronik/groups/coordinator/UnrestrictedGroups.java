@@ -11,11 +11,16 @@ public final class UnrestrictedGroups {
     private UnrestrictedGroups() {}
 
     public static Groups on(int nodeId, GroupSettings settings, CoordinatorLog log) {
+        return on(nodeId, settings, log, MemoryPool.unlimited(MemoryKind.GROUPS), new InMemoryShareStates());
+    }
+
+    /// The same with a limit, and with `shares` as the share coordinator.
+    public static Groups on(
+            int nodeId, GroupSettings settings, CoordinatorLog log, MemoryPool memory, InMemoryShareStates shares) {
         return new Groups(
                 settings,
                 log,
                 CoordinatorThreads.of("group"),
-                ports -> KafkaGroupCoordinator.on(
-                        ports, nodeId, settings, Optional.empty(), MemoryPool.unlimited(MemoryKind.GROUPS)));
+                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.empty(), memory, shares.ports()));
     }
 }

@@ -2,9 +2,11 @@ package io.chronik.security.authorization;
 
 import io.chronik.groups.api.GroupAuthorization;
 import io.chronik.groups.api.OffsetAuthorization;
+import io.chronik.groups.share.ShareAuthorization;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.transactions.api.TransactionAuthorization;
 import java.util.stream.Stream;
 
@@ -18,6 +20,8 @@ final class AllApis {
                         CoreAuthorization.all(),
                         GroupAuthorization.all(),
                         OffsetAuthorization.all(),
+                        ShareAuthorization.all(),
+                        ShareStateAuthorization.all(),
                         TransactionAuthorization.all(),
                         SecurityAuthorization.all())
                 .flatMap(entries -> entries)

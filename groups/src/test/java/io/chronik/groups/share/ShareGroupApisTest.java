@@ -1,0 +1,227 @@
+package io.chronik.groups.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryLimit;
+import io.chronik.groups.api.GroupServer;
+import io.chronik.groups.coordinator.InMemoryShareStates;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.PartitionImage;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ShareGroupApisTest {
+    private static final String GROUP = "workers";
+    private static final int INTERVAL_MS = 5_000;
+
+    private final GroupServer server = new GroupServer();
+    private final Uuid orders = server.metadata.addTopic("orders", 2).id();
+
+    @BeforeEach
+    void finalizeUpgrade() {
+        server.metadata.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private static ShareGroupHeartbeatRequestData joining(String member, String topic) {
+        return new ShareGroupHeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(member)
+                .setSubscribedTopicNames(List.of(topic));
+    }
+
+    private ShareGroupHeartbeatResponseData heartbeat(ShareGroupHeartbeatRequestData request) {
+        return server.ask(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, request, ShareGroupHeartbeatResponseData.class);
+    }
+
+    private ShareGroupHeartbeatResponseData heartbeat(String member, int epoch) {
+        return heartbeat(new ShareGroupHeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(member)
+                .setMemberEpoch(epoch));
+    }
+
+    private static List<Integer> partitionsIn(ShareGroupHeartbeatResponseData response) {
+        return response.assignment() == null
+                ? List.of()
+                : response.assignment().topicPartitions().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .toList();
+    }
+
+    /// The coordinator hears of a change of the metadata a moment later.
+    private void beatUntilAssigned(ShareGroupHeartbeatResponseData last, int partitionCount) {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (partitionsIn(last).size() < partitionCount) {
+            assertThat(last.errorCode()).isZero();
+            assertThat(System.nanoTime() - deadlineNs).isNegative();
+            last = heartbeat(last.memberId(), last.memberEpoch());
+        }
+    }
+
+    private Map<Integer, Long> startOffsets(Uuid topicId) {
+        return server.shares.startOffsets.entrySet().stream()
+                .filter(entry -> entry.getKey().topicId().equals(topicId))
+                .collect(Collectors.toMap(entry -> entry.getKey().partition(), Map.Entry::getValue));
+    }
+
+    private AlterShareGroupOffsetsResponseData reset(int partition, long offset) {
+        var request = new AlterShareGroupOffsetsRequestData().setGroupId(GROUP);
+        request.topics()
+                .add(new AlterShareGroupOffsetsRequestTopic()
+                        .setTopicName("orders")
+                        .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition()
+                                .setPartitionIndex(partition)
+                                .setStartOffset(offset))));
+        return server.ask(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, request, AlterShareGroupOffsetsResponseData.class);
+    }
+
+    private short deleteGroup() {
+        var request = new DeleteGroupsRequestData().setGroupsNames(List.of(GROUP));
+        return server.ask(ApiKeys.DELETE_GROUPS, 2, request, DeleteGroupsResponseData.class)
+                .results()
+                .find(GROUP)
+                .errorCode();
+    }
+
+    @Test
+    void membersOfANewGroupGetPartitionsWithTheirFirstResponse() {
+        var first = heartbeat(joining("a", "orders"));
+        var second = heartbeat(joining("b", "orders"));
+
+        assertThat(partitionsIn(first)).containsExactlyInAnyOrder(0, 1);
+        assertThat(first.heartbeatIntervalMs()).isEqualTo(INTERVAL_MS);
+        assertThat(partitionsIn(second)).isNotEmpty();
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, -1L, 1, -1L));
+    }
+
+    @Test
+    void afterAFailedCreationTheMemberComesBackSoonAndIsAssigned() {
+        // Given
+        server.shares.available = CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        var failed = heartbeat(joining("a", "orders"));
+        server.shares.available = CompletableFuture.completedFuture(null);
+        // When
+        var next = heartbeat("a", failed.memberEpoch());
+        // Then
+        assertThat(partitionsIn(failed)).isEmpty();
+        assertThat(failed.heartbeatIntervalMs()).isLessThan(1_000);
+        assertThat(partitionsIn(next)).containsExactlyInAnyOrder(0, 1);
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, -1L, 1, -1L));
+    }
+
+    @Test
+    void aPartitionThatIsAddedLaterStartsAtItsFirstRecord() {
+        // Given
+        var joined = heartbeat(joining("a", "orders"));
+        PartitionImage like =
+                server.metadata.image().topic(orders).orElseThrow().partitions().getFirst();
+        // When
+        server.metadata.apply(new Command.AddPartitions(orders, 2, List.of(like)));
+        beatUntilAssigned(joined, 3);
+        // Then
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, -1L, 1, -1L, 2, 0L));
+    }
+
+    @Test
+    void aTopicThatAMemberWaitsForStartsAtItsFirstRecord() {
+        // Given
+        var waiting = heartbeat(joining("a", "later"));
+        // When
+        Uuid later = server.metadata.addTopic("later", 1).id();
+        beatUntilAssigned(waiting, 1);
+        // Then
+        assertThat(waiting.heartbeatIntervalMs()).isLessThan(1_000);
+        assertThat(startOffsets(later)).isEqualTo(Map.of(0, 0L));
+    }
+
+    @Test
+    void aResetNeedsAnEmptyGroupAndShowsInTheLag() {
+        // Given
+        heartbeat(joining("a", "orders"));
+        assertThat(reset(1, 30).errorCode()).isEqualTo(Errors.NON_EMPTY_GROUP.code());
+        heartbeat("a", -1);
+        // When
+        assertThat(reset(1, 30).errorCode()).isZero();
+        // Then
+        var request = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(GROUP)
+                        .setTopics(null)));
+        var described = server.ask(
+                ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, request, DescribeShareGroupOffsetsResponseData.class);
+        assertThat(described.groups().getFirst().topics().getFirst().partitions())
+                .extracting(partition -> partition.lag())
+                .containsExactlyInAnyOrder(-1L, InMemoryShareStates.END_OFFSET - 30);
+    }
+
+    @Test
+    void aNegativePartitionIsUnknownAndDoesNotEnterTheGroup() {
+        var result = reset(-1, 0).responses().find("orders").partitions().getFirst();
+
+        assertThat(result.errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        assertThat(server.shares.startOffsets).isEmpty();
+    }
+
+    @Test
+    void deletingAGroupRemovesItsStatesAndFreesItsMemory() {
+        // Given
+        heartbeat(joining("a", "orders"));
+        heartbeat("a", -1);
+        long usedBytes = server.memory.usedBytes();
+        // When
+        assertThat(deleteGroup()).isZero();
+        // Then
+        assertThat(server.shares.startOffsets).isEmpty();
+        assertThat(usedBytes).isPositive();
+        assertThat(server.memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void aNewGroupIsRejectedAtTheMemoryLimit() {
+        server.memory.setLimit(new MemoryLimit(MemoryKind.GROUPS, 1, 100_000, 1, 1));
+
+        var rejected = heartbeat(joining("a", "orders"));
+
+        assertThat(rejected.errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+        assertThat(rejected.errorMessage()).contains(MemoryKind.GROUPS.setting());
+        assertThat(reset(0, 0).errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+    }
+
+    @Test
+    void beforeTheUpgradeIsFinalizedAMemberIsToldTheCommandAndNothingIsWritten() {
+        server.metadata.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS));
+
+        var rejected = heartbeat(joining("a", "orders"));
+
+        assertThat(rejected.errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
+        assertThat(rejected.errorMessage()).contains("chronik cluster upgrade finalize");
+        assertThat(server.metadata.created()).isEmpty();
+    }
+}
