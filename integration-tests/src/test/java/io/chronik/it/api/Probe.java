@@ -29,6 +29,8 @@ record Probe(ApiKeys key, Case success, Case refusal) {
         all.addAll(TopicProbes.all());
         all.addAll(ConfigProbes.all());
         all.addAll(GroupProbes.all());
+        all.addAll(ShareGroupProbes.all());
+        all.addAll(ShareStateProbes.all());
         all.addAll(ClassicMemberProbes.all());
         all.addAll(TransactionProbes.all());
         all.addAll(ClusterProbes.all());

@@ -49,6 +49,7 @@ final class AuthorizationMatrix implements AutoCloseable {
                         GroupSamples.all(),
                         ClusterSamples.all(),
                         GroupSamples.last(),
+                        ShareGroupSamples.all(),
                         TopicSamples.last())
                 .flatMap(samples -> samples)
                 .toList();

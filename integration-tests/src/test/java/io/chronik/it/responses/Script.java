@@ -33,7 +33,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 record Script(String name, List<String> lines, List<Scenario> scenarios) {
     /// In the order in which they run. The first creates the internal topics, and the last changes broker configs.
     static final List<String> NAMES = List.of(
-            "cluster", "topics", "records", "groups", "transactions", "security", "acls", "configs", "broker-configs");
+            "cluster",
+            "topics",
+            "records",
+            "groups",
+            "transactions",
+            "security",
+            "acls",
+            "configs",
+            "share-groups",
+            "broker-configs");
 
     private static final Pattern SCENARIO = Pattern.compile("## (.*?)(?: \\((SASL)?,? ?(\\d+-\\d+)?\\))?");
     private static final Pattern REQUEST = Pattern.compile("([!>?]) ([A-Z_]+)(?:@(\\S+))? (\\{.*})");
