@@ -4,6 +4,7 @@ import io.chronik.console.api.BalancingRoutes;
 import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
+import io.chronik.console.api.RedriveRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
@@ -44,6 +45,7 @@ final class ConsoleApi {
                                 .routes(),
                         new GroupRoutes(clients).routes(),
                         new ShareGroupRoutes(clients).routes(),
+                        new RedriveRoutes(clients).routes(),
                         new SubjectRoutes(clients).routes(),
                         new VersionRoutes(clients).routes(),
                         new SchemaUsageRoutes(clients).routes(),

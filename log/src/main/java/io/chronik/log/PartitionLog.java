@@ -4,6 +4,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
@@ -123,6 +124,9 @@ public interface PartitionLog extends AutoCloseable {
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
     /// freed.
     long deleteOldSegments(long highWatermark, long nowMs);
+
+    /// How far [#deleteOldSegments] would delete at most. Changes nothing.
+    RetentionReach retentionReach(long highWatermark, long nowMs);
 
     /// Prepares a compaction to run on a background thread, if the topic is compacted and enough of it is dirty. It
     /// covers sealed segments below the [last stable offset][#lastStableOffset]. Empty while another compaction is

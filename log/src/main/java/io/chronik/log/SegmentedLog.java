@@ -14,6 +14,7 @@ import io.chronik.log.checkpoint.CheckpointWriter;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionPolicy;
+import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.config.LogSettings.RetentionSettings;
@@ -380,14 +381,22 @@ final class SegmentedLog implements PartitionLog {
         requestCheckpoint();
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
-        RetentionSettings retention = mirror ? new RetentionSettings(false, -1, -1) : settings.retention();
         long freed = removeOldest(
-                new RetentionPolicy(retention, extent.start(), removable, nowMs).deletable(segments.all()));
+                new RetentionPolicy(retention(), extent.start(), removable, nowMs).deletable(segments.all()));
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
         }
         return freed;
+    }
+
+    @Override
+    public RetentionReach retentionReach(long highWatermark, long nowMs) {
+        return new RetentionPolicy(retention(), extent.start(), highWatermark, nowMs).reach(segments.all());
+    }
+
+    private RetentionSettings retention() {
+        return mirror ? new RetentionSettings(false, -1, -1) : settings.retention();
     }
 
     private long removeOldest(int count) {

@@ -5,7 +5,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.internals.Topic;
 
-/// The topics that only nodes write to: Kafka's, and that of the schema registry.
+/// The topics that only nodes write to: Kafka's, the schema registry's, and the ledger of redrives.
 public final class InternalTopics {
     /// Not `_schemas`, which an external registry may keep on this cluster.
     public static final String SCHEMAS = "__chronik_schemas";
@@ -23,16 +23,24 @@ public final class InternalTopics {
             TopicConfig.RETENTION_BYTES_CONFIG,
             "-1");
 
+    /// Which dead letters were returned to their share groups.
+    public static final String REDRIVE = "__chronik_redrive";
+
     private InternalTopics() {}
 
     public static boolean contains(String topic) {
-        return Topic.isInternal(topic) || SCHEMAS.equals(topic);
+        return Topic.isInternal(topic) || SCHEMAS.equals(topic) || REDRIVE.equals(topic);
     }
 
     /// Rejects topic configs under which a topic's state could be lost. `configs` are the topic's own, and valid.
     public static void checkConfigs(String topic, Map<String, String> configs) {
         if (topic.equals(SCHEMAS)) checkSchemas(configs);
         if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) checkShareState(configs);
+        boolean isCompacted = TopicConfig.CLEANUP_POLICY_COMPACT.equals(configs.get(TopicConfig.CLEANUP_POLICY_CONFIG));
+        if (topic.equals(REDRIVE) && !isCompacted) {
+            throw new InvalidConfigurationException("The topic " + REDRIVE
+                    + " records which dead letters were redriven, so it must have cleanup.policy=compact.");
+        }
     }
 
     private static void checkShareState(Map<String, String> configs) {

@@ -4,6 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.sync.DiskSyncer;
@@ -329,7 +330,7 @@ public final class Partition {
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
         try {
             replica.log.advanceStartOffset(target);
-            replica.log.deleteOldSegments(highWatermark, replica.wallClock.retentionNowMs());
+            replica.log.deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
         } catch (LogFailure failure) {
             return new DeleteRecordsResult.StorageFailed(String.valueOf(failure.getMessage()));
         }
@@ -355,10 +356,24 @@ public final class Partition {
     /// Applies retention, and returns the bytes freed. It waits for the first assignment, which tells whether the
     /// partition is a mirror.
     public long deleteOldSegments() {
+        return deleteOldSegments(Long.MAX_VALUE);
+    }
+
+    /// The same, but keeps all records from `keptOffset` on.
+    public long deleteOldSegments(long keptOffset) {
         if (replica.isClosed() || replica.assignment().equals(Assignment.NONE)) return 0;
-        long freed = replica.log.deleteOldSegments(replica.highWatermark(), replica.wallClock.retentionNowMs());
+        long limitOffset = Math.min(replica.highWatermark(), keptOffset);
+        long freed = replica.log.deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;
+    }
+
+    /// How far [#deleteOldSegments()] would delete now.
+    public RetentionReach retentionReach() {
+        long nowMs = replica.wallClock.retentionNowMs();
+        return replica.isClosed()
+                ? new RetentionReach(0, 0, nowMs, -1)
+                : replica.log.retentionReach(replica.highWatermark(), nowMs);
     }
 
     /// See [PartitionLog#forgetIdleProducers].

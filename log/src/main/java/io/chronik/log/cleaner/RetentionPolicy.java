@@ -34,6 +34,22 @@ public final class RetentionPolicy {
         return count;
     }
 
+    public RetentionReach reach(List<? extends SegmentInfo> segments) {
+        RetentionSettings bySize = new RetentionSettings(settings.enabled(), -1, settings.bytes());
+        return new RetentionReach(
+                endOffset(segments),
+                new RetentionPolicy(bySize, startOffset, highWatermark, nowMs).endOffset(segments),
+                nowMs,
+                settings.ms());
+    }
+
+    private long endOffset(List<? extends SegmentInfo> segments) {
+        int count = deletable(segments);
+        return count == 0
+                ? startOffset
+                : Math.max(startOffset, segments.get(count - 1).nextOffset());
+    }
+
     private boolean isBelowStart(SegmentInfo segment) {
         return segment.nextOffset() <= startOffset;
     }

@@ -95,6 +95,7 @@ final class ControllerTasks {
         tasks.add(growth(
                 Topic.SHARE_GROUP_STATE_TOPIC_NAME, "share.coordinator.state.topic.replication.factor", settings));
         tasks.add(growth(InternalTopics.SCHEMAS, "offsets.topic.replication.factor", settings));
+        tasks.add(growth(InternalTopics.REDRIVE, "offsets.topic.replication.factor", settings));
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
         tasks.add(

@@ -25,7 +25,7 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
         return principal.equals(OF_NODE.principal);
     }
 
-    String clientId() {
+    public String clientId() {
         return PREFIX + HEX.formatHex(from.getAddress()) + "-"
                 + HEX.formatHex(principal.toString().getBytes(UTF_8)) + "-" + client;
     }

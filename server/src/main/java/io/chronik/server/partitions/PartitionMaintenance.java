@@ -23,6 +23,7 @@ public final class PartitionMaintenance {
     private final LogStore store;
     private final Collection<Partition> partitions;
     private final MemoryPool producers;
+    private volatile RemovalGuard guard = RemovalGuard.NONE;
 
     /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers) {
@@ -61,11 +62,28 @@ public final class PartitionMaintenance {
         store.writeHighWatermarks();
     }
 
+    /// Only one feature can guard removals. Call it in the install phase.
+    public void guardWith(RemovalGuard added) {
+        if (!guard.equals(RemovalGuard.NONE)) throw new IllegalArgumentException("removals are guarded twice");
+        guard = added;
+    }
+
+    public RemovalGuard guard() {
+        return guard;
+    }
+
     /// Applies retention to every partition.
     public void deleteOldSegments() {
-        for (Partition partition : partitions) {
-            onLane(partition, "retention failed; it is retried at the next check", partition::deleteOldSegments);
-        }
+        if (guard.appliesRetention(partitions)) return;
+        for (Partition partition : partitions) deleteOldSegments(partition, Long.MAX_VALUE);
+    }
+
+    /// Applies retention to one partition, but keeps all records from `keptOffset` on.
+    public static void deleteOldSegments(Partition partition, long keptOffset) {
+        onLane(
+                partition,
+                "retention failed; it is retried at the next check",
+                () -> partition.deleteOldSegments(keptOffset));
     }
 
     /// Compacts the partitions that are due, one after the other.
@@ -78,9 +96,15 @@ public final class PartitionMaintenance {
         }
     }
 
-    private static void compact(Partition partition, Compaction compaction) {
+    private void compact(Partition partition, Compaction compaction) {
         compaction.run();
-        onLane(partition, "compaction failed", () -> partition.completeCompaction(compaction));
+        Runnable afterwards = guard.beforeRemoval(
+                        partition, partition.view().highWatermark(), RemovalGuard.Cause.COMPACTION)
+                .join();
+        onLane(partition, "compaction failed", () -> {
+            partition.completeCompaction(compaction);
+            afterwards.run();
+        });
     }
 
     /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a

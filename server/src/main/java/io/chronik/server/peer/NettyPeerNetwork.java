@@ -1,6 +1,7 @@
 package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.impersonation.Impersonation;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.transport.Dialer;
@@ -21,13 +22,22 @@ public final class NettyPeerNetwork implements PeerNetwork {
             Purpose.TRANSACTIONS,
             Purpose.MARKERS,
             Purpose.SHARE_STATE,
+            Purpose.REDRIVE,
+            Purpose.CLIENT_WRITES,
+            Purpose.CLIENT_READS,
             Purpose.REGISTRY_WRITES,
             Purpose.REGISTRY_READS,
             Purpose.REGISTRY_PROBES);
 
-    /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies on.
+    /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies
+    /// on.
     private static final Set<Purpose> DETECTING_SILENCE =
             EnumSet.of(Purpose.RAFT, Purpose.HEARTBEAT, Purpose.REPLICA, Purpose.PROBE);
+
+    /// These connections get the client APIs. Those know the cluster by another id after a recovery, so the peer's
+    /// identity is not checked; the requests name topics by id.
+    private static final Set<Purpose> AS_CLIENT =
+            EnumSet.of(Purpose.CLIENT_WRITES, Purpose.CLIENT_READS, Purpose.CLIENT_GROUPS);
 
     private sealed interface Key {
         record Node(int nodeId, Purpose purpose) implements Key {}
@@ -89,13 +99,15 @@ public final class NettyPeerNetwork implements PeerNetwork {
 
     private PeerLink newLink(Purpose purpose, Supplier<Optional<HostPort>> address, int nodeId) {
         EventLoops on = loopsFor(purpose);
-        String clientId = "chronik-node-" + self;
+        boolean isClient = AS_CLIENT.contains(purpose);
+        String clientId = isClient ? Impersonation.OF_NODE.clientId() : "chronik-node-" + self;
+        int expected = isClient ? PeerIdentity.ANY_NODE : nodeId;
         Dialer dialer = on.dialer(resolver, tls);
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
                 clock.on(dialer),
                 DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,
                 purpose == Purpose.HEARTBEAT);
-        return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), nodeId));
+        return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), expected));
     }
 
     /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records

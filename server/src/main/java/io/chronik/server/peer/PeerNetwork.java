@@ -39,6 +39,14 @@ public interface PeerNetwork extends AutoCloseable {
         LINK_THROTTLE,
         /// Asks what a node's disk has of the trashed topics.
         TRASH,
+        /// The ledger of redriven dead letters.
+        REDRIVE,
+        /// Produce requests of the node as a client, such as dead letters.
+        CLIENT_WRITES,
+        /// Fetches of the node as a client.
+        CLIENT_READS,
+        /// Requests of the node as a client to group coordinators.
+        CLIENT_GROUPS,
         /// Asks whether a leader is alive, before a Metadata response names it.
         LEADER_CHECKS,
         PROBE

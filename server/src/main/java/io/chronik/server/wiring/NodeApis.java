@@ -152,7 +152,11 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(
                 ApiKeys.DELETE_RECORDS,
-                new DeleteRecordsHandler(lookup, node.replicas().settings(), workers()));
+                new DeleteRecordsHandler(
+                        lookup,
+                        node.replicas().settings(),
+                        node.replicas().registry().maintenance().guard(),
+                        workers()));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
     }
 

@@ -99,6 +99,10 @@ public final class CreatePartitions {
             throw new InvalidPartitionsException("The topic " + requested.name()
                     + " cannot get more partitions: the schema registry uses only one.");
         }
+        if (requested.name().equals(InternalTopics.REDRIVE)) {
+            throw new InvalidPartitionsException(
+                    "The topic " + requested.name() + " cannot get more partitions: redrive uses only one.");
+        }
         if (InternalTopics.contains(requested.name())) {
             throw new InvalidPartitionsException("The topic " + requested.name()
                     + " cannot get more partitions: its partition count maps groups and transactions to their"

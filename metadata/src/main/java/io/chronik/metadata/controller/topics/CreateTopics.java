@@ -137,7 +137,7 @@ public final class CreateTopics {
 
     /// Groups, transactions and schemas must work at the memory limit too, so their topics are always created.
     private boolean isCoordinatorTopic(String name, int partitions) {
-        if (name.equals(InternalTopics.SCHEMAS)) return partitions == 1;
+        if (name.equals(InternalTopics.SCHEMAS) || name.equals(InternalTopics.REDRIVE)) return partitions == 1;
         String setting = PARTITIONS_SETTINGS.get(name);
         if (setting == null) return false;
         String configured = settings.brokerProperties().get(setting);

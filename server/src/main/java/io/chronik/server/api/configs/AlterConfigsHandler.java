@@ -5,6 +5,7 @@ import io.chronik.metadata.controller.configs.ConfigMessages;
 import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.AsyncResponses;
+import io.chronik.server.authorization.Caller;
 import io.chronik.server.config.validation.DynamicConfigValidator;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
@@ -47,6 +48,7 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
     public void handle(ClientRequest request) {
         Q requested = (Q) request.body().data();
         ClusterImage image = metadata.image();
+        DeadLetterOwner.stamp(requested, Caller.of(request), image);
         List<ResourceChanges> all = messages.changes(requested);
         Set<ConfigResource> repeated = ConfigMessages.repeated(all);
         List<Consumer<A>> answeredHere = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.AsyncResponses;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,11 +33,14 @@ import org.jspecify.annotations.Nullable;
 public final class DeleteRecordsHandler implements ApiHandler {
     private final PartitionLookup lookup;
     private final TopicSettingsSource settings;
+    private final RemovalGuard guard;
     private final Executor workers;
 
-    public DeleteRecordsHandler(PartitionLookup lookup, TopicSettingsSource settings, Executor workers) {
+    public DeleteRecordsHandler(
+            PartitionLookup lookup, TopicSettingsSource settings, RemovalGuard guard, Executor workers) {
         this.lookup = lookup;
         this.settings = settings;
+        this.guard = guard;
         this.workers = workers;
     }
 
@@ -78,16 +82,23 @@ public final class DeleteRecordsHandler implements ApiHandler {
                         && !effective.retention().enabled();
                 if (compactedOnly) yield failed(slot, Errors.POLICY_VIOLATION);
                 CompletableFuture<Void> done = new CompletableFuture<>();
-                workers.execute(() -> replica.lane().execute(() -> {
-                    switch (replica.deleteRecordsBefore(requested.offset())) {
-                        case Partition.DeleteRecordsResult.Deleted(long startOffset) ->
-                            new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
-                        case Partition.DeleteRecordsResult result -> {
-                            fail(slot, errorOf(result));
-                            done.complete(null);
-                        }
-                    }
-                }));
+                long highWatermark = replica.view().highWatermark();
+                long endOffset = requested.offset() == -1 ? highWatermark : Math.min(requested.offset(), highWatermark);
+                var watched = guard.beforeRemoval(replica, endOffset, RemovalGuard.Cause.DELETE_RECORDS);
+                var _ = watched.thenAcceptAsync(
+                        afterwards -> replica.lane().execute(() -> {
+                            switch (replica.deleteRecordsBefore(requested.offset())) {
+                                case Partition.DeleteRecordsResult.Deleted(long startOffset) -> {
+                                    afterwards.run();
+                                    new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
+                                }
+                                case Partition.DeleteRecordsResult result -> {
+                                    fail(slot, errorOf(result));
+                                    done.complete(null);
+                                }
+                            }
+                        }),
+                        workers);
                 yield done;
             }
         };

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -146,7 +147,7 @@ public final class ProduceHandler implements ApiHandler {
         /// Kafka's exception for admin tools must not open a way around the ACLs of subjects.
         private boolean isForbidden(String topic) {
             if (!InternalTopics.contains(topic)) return false;
-            return !ADMIN_CLIENT_ID.equals(request.header().clientId()) || InternalTopics.SCHEMAS.equals(topic);
+            return !ADMIN_CLIENT_ID.equals(request.header().clientId()) || !Topic.isInternal(topic);
         }
 
         private void route(ProducedBatch batch, Partition partition, @Nullable BatchCheck ofTopic) {

@@ -30,6 +30,7 @@ import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.RequestCorpus.Sample;
+import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -224,7 +225,9 @@ class FailingWorkTest {
         apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, this::runElsewhere));
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
-        apis.add(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(lookup, new NoSettings(), this::runElsewhere));
+        apis.add(
+                ApiKeys.DELETE_RECORDS,
+                new DeleteRecordsHandler(lookup, new NoSettings(), RemovalGuard.NONE, this::runElsewhere));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(

@@ -1,0 +1,185 @@
+package io.chronik.queues;
+
+import io.chronik.admin.redrive.RedriveRequest;
+import io.chronik.base.Lazy;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.queues.deadletter.DeadLetterResumption;
+import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.deadletter.GroupPositions;
+import io.chronik.queues.deadletter.NodeDestinations;
+import io.chronik.queues.deadletter.Outbox;
+import io.chronik.queues.deadletter.PeerTopicClient;
+import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.redrive.Redrives;
+import io.chronik.queues.retention.QueueRetention;
+import io.chronik.replication.Partition;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.partitions.LeadershipListener;
+import io.chronik.server.partitions.RemovalGuard;
+import io.chronik.server.peer.PeerConnection;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/// Plugs dead letters, redrive and the retention of queues into a node. Every node loads this class; each of the
+/// three is built on first use. Thread-safe.
+final class DeadLetterService implements RemovalGuard {
+    private final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
+    private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get()));
+    private final Lazy<QueueRetention> retention = new Lazy<>(() -> new QueueRetention(positions()));
+
+    private volatile @Nullable ClusterContext cluster;
+    private volatile QueueUses uses = QueueUses.NONE;
+
+    void configure(NodeContext node) {
+        node.metrics().register(this::collect);
+        node.health().add(this::findings);
+    }
+
+    void install(ClusterContext installed) {
+        cluster = installed;
+        Extensions.serve(installed, RedriveRequest.TAG, () -> redrives.get().service());
+        installed
+                .apis()
+                .addInterBrokerExtension(
+                        Redrives.PEER_TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> redrives.get().onPeerRequest(request))));
+        installed.replicas().maintenance().guardWith(this);
+    }
+
+    /// Call it in the install phase.
+    void resumeWith(DeadLetterResumption.Loader loader) {
+        Lazy<DeadLetterResumption> resumption = new Lazy<>(() -> new DeadLetterResumption(
+                () -> uses().deadLetterGroups(),
+                positions(),
+                loader,
+                cluster().node().lanes().lane("dead letters")));
+        cluster().replicas().addLeadershipListener(new LeadershipListener() {
+            @Override
+            public void onLeading(Partition partition, int leaderEpoch) {
+                if (!uses().deadLetterGroups().isEmpty()) resumption.get().onLeading(partition.id());
+            }
+
+            @Override
+            public void onNotLeading(Partition partition, int leaderEpoch) {}
+        });
+    }
+
+    Outbox.Factory outboxes() {
+        return deadLetters.get();
+    }
+
+    Redriven.Factory redrives() {
+        return redrives.get();
+    }
+
+    private ClusterContext cluster() {
+        return Objects.requireNonNull(cluster);
+    }
+
+    private DeadLetters newDeadLetters() {
+        ClusterContext node = cluster();
+        return new DeadLetters(
+                new NodeDestinations(
+                        node.metadata()::image,
+                        node.nodeId(),
+                        node.node().config().settings().set(),
+                        node.security()::permissionsOf),
+                new PeerTopicClient(
+                        node.metadata(), this::connection, node.node().lanes().diskReaders()),
+                System::currentTimeMillis,
+                node.node().lanes().lane("dead letters"));
+    }
+
+    private GroupPositions positions() {
+        return new GroupPositions(cluster().metadata(), this::connection);
+    }
+
+    private QueueUses uses() {
+        QueueUses current = uses.in(cluster().metadata().image());
+        uses = current;
+        return current;
+    }
+
+    private PeerConnection connection(int nodeId, PeerNetwork.Purpose purpose) {
+        ClusterContext node = cluster();
+        return nodeId == node.nodeId()
+                ? node.peers().to(node.client().own(), purpose)
+                : node.peers().to(nodeId, purpose);
+    }
+
+    @Override
+    public boolean appliesRetention(Collection<Partition> partitions) {
+        Map<String, String> dueHeaders = uses().dueHeaders();
+        Set<String> deadLetterTopics = uses().deadLetterTopics();
+        Map<TopicIdPartition, Long> uncopied = deadLetters
+                .ifBuilt()
+                .map(built -> built.report().neededOffsets())
+                .orElse(Map.of());
+        boolean isUnused = dueHeaders.isEmpty() && deadLetterTopics.isEmpty() && uncopied.isEmpty();
+        if (isUnused && retention.ifBuilt().isEmpty()) return false;
+        retention
+                .get()
+                .check(List.copyOf(partitions), new QueueRetention.Needs(dueHeaders, deadLetterTopics, uncopied));
+        return true;
+    }
+
+    /// Only the leader counts, so that a removal is reported once.
+    @Override
+    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+        if (!partition.view().leading()
+                || InternalTopics.contains(partition.id().topic())) return UNWATCHED;
+        Map<String, String> dueHeaders = uses().dueHeaders();
+        return dueHeaders.isEmpty() ? UNWATCHED : retention.get().watch(partition, endOffset, cause, dueHeaders);
+    }
+
+    private List<String> findings() {
+        List<String> findings = new ArrayList<>();
+        deadLetters.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
+        redrives.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
+        retention.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
+        return findings;
+    }
+
+    private void collect(MetricFamilies families) {
+        var written =
+                families.counter("chronik_share_dead_letters_written", "Dead letters that this node has written.");
+        var stalled = families.gauge(
+                "chronik_share_dead_letters_stalled", "Share partitions whose dead letters cannot be written.");
+        var redriven = families.counter("chronik_share_redriven", "Dead letters that were redriven through this node.");
+        var lost = families.counter(
+                "chronik_share_redriven_lost", "Redriven records that were deleted before their group received them.");
+        var removed = families.counter(
+                "chronik_share_delayed_removed", "Delayed records that were removed before they were due.", "cause");
+        written.add(deadLetters
+                .ifBuilt()
+                .map(built -> built.report().writtenCount())
+                .orElse(0L));
+        stalled.add(deadLetters
+                .ifBuilt()
+                .map(built -> built.report().stalledCount())
+                .orElse(0L));
+        redriven.add(
+                redrives.ifBuilt().map(built -> built.report().returnedCount()).orElse(0L));
+        lost.add(redrives.ifBuilt().map(built -> built.report().lostCount()).orElse(0L));
+        for (Cause cause : Cause.values()) {
+            long count = retention
+                    .ifBuilt()
+                    .map(built -> built.report().removedCount(cause))
+                    .orElse(0L);
+            removed.add(count, cause.name().toLowerCase(Locale.ROOT));
+        }
+    }
+}

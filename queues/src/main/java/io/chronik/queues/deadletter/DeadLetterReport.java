@@ -1,0 +1,110 @@
+package io.chronik.queues.deadletter;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/// What the outboxes of a node have written and still hold, for metrics, health findings, the log and retention.
+/// Thread-safe.
+public final class DeadLetterReport {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReport.class);
+    private static final long LOG_INTERVAL_MS = 60_000;
+    private static final int MAX_FINDINGS = 10;
+
+    private record Backlog(
+            Letters letters,
+            long firstOffset,
+            long count,
+            @Nullable String stall) {}
+
+    private record Line(String groupId, String message) {}
+
+    private final LongSupplier nowMs;
+    private final Map<Outbox, Backlog> backlogs = new LinkedHashMap<>();
+    private final Map<Line, Long> loggedAtMs = new HashMap<>();
+    private long writtenCount;
+
+    DeadLetterReport(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    /// Call it on the outbox's lane.
+    synchronized void onBacklog(Outbox outbox, Letters letters, long firstOffset, long count) {
+        String stall = outbox.stall().orElse(null);
+        backlogs.put(outbox, new Backlog(letters, firstOffset, count, stall));
+        if (stall != null) warn(letters, LOG.atWarn().addKeyValue("reason", stall), "dead letters are stalled");
+    }
+
+    synchronized void onIdle(Outbox outbox) {
+        backlogs.remove(outbox);
+    }
+
+    synchronized void onWritten(Letters letters, int count, int withoutOriginal) {
+        writtenCount += count;
+        if (withoutOriginal == 0) return;
+        warn(
+                letters,
+                LOG.atWarn().addKeyValue("records", withoutOriginal),
+                "failed records were deleted or compacted before they could be copied to the dead-letter topic");
+    }
+
+    /// Logs each message once a minute for each group.
+    private void warn(Letters letters, LoggingEventBuilder event, String message) {
+        long now = nowMs.getAsLong();
+        Line line = new Line(letters.groupId(), message);
+        Long lastMs = loggedAtMs.get(line);
+        if (lastMs != null && now - lastMs < LOG_INTERVAL_MS) return;
+        loggedAtMs.values().removeIf(atMs -> now - atMs >= LOG_INTERVAL_MS);
+        loggedAtMs.put(line, now);
+        event.addKeyValue("group", letters.groupId())
+                .addKeyValue("partition", letters.source().topicPartition())
+                .log(message);
+    }
+
+    public synchronized long writtenCount() {
+        return writtenCount;
+    }
+
+    /// How many outboxes are stalled.
+    public synchronized long stalledCount() {
+        return backlogs.values().stream().filter(one -> one.stall() != null).count();
+    }
+
+    /// For each partition, the lowest offset that an outbox still has to copy.
+    public synchronized Map<TopicIdPartition, Long> neededOffsets() {
+        Map<TopicIdPartition, Long> needed = new HashMap<>();
+        for (Backlog one : backlogs.values()) needed.merge(one.letters().storedIn(), one.firstOffset(), Math::min);
+        return needed;
+    }
+
+    /// One sentence for each group whose dead letters are stalled.
+    public synchronized List<String> findings() {
+        Map<String, List<Backlog>> byGroup = new TreeMap<>();
+        for (Backlog one : backlogs.values()) {
+            if (one.stall() != null)
+                byGroup.computeIfAbsent(one.letters().groupId(), _ -> new ArrayList<>())
+                        .add(one);
+        }
+        return byGroup.values().stream()
+                .limit(MAX_FINDINGS)
+                .map(DeadLetterReport::finding)
+                .toList();
+    }
+
+    private static String finding(List<Backlog> stalled) {
+        Backlog first = stalled.getFirst();
+        String partitions = first.letters().source().topicPartition() + (stalled.size() > 1 ? " and others" : "");
+        return "the dead letters of share group " + first.letters().groupId().replaceAll("\\p{Cntrl}", "?")
+                + " are stalled (" + stalled.stream().mapToLong(Backlog::count).sum() + " waiting in " + partitions
+                + "): " + first.stall();
+    }
+}

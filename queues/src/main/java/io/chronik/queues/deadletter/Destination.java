@@ -1,0 +1,85 @@
+package io.chronik.queues.deadletter;
+
+import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.ListValue;
+import java.util.Map;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
+
+/// Where the dead letters of a share partition go, according to the cluster's metadata.
+public sealed interface Destination {
+    /// The topic setting that allows dead letters.
+    String ENABLE = "errors.deadletterqueue.group.enable";
+
+    /// The topic does not exist, and the node may create it.
+    record ToCreate(String topic) implements Destination {}
+
+    /// @param reason what is wrong, and how to fix it
+    record Unusable(String reason) implements Destination {}
+
+    /// @param copiesRecords whether dead letters get the key, value, headers and timestamp of the original
+    record Ready(TopicIdPartition partition, boolean copiesRecords, int maxBatchBytes, boolean isCompacted)
+            implements Destination {}
+
+    /// `configs` are those of `image`. Settings that an earlier release stored without checking may be invalid.
+    static Destination of(ClusterImage image, EffectiveConfig configs, String groupId, TopicIdPartition source) {
+        Map<String, String> group = image.configOf(new ConfigResource(ConfigResource.Type.GROUP, groupId));
+        String name = group.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
+        if (name.isEmpty()) return new Unusable("the group has no dead-letter topic. Set " + DeadLetter.TOPIC_SETTING);
+        String another = "Set " + DeadLetter.TOPIC_SETTING + " to another topic";
+        if (name.startsWith("__") || !Topic.isValid(name))
+            return new Unusable("the dead-letter topic has an invalid or internal name. " + another);
+        if (name.equals(source.topic())) return unusable(name, "is the topic that the records come from. " + another);
+        String prefix = configs.nodeValue("errors.deadletterqueue.topic.name.prefix")
+                .orElse("")
+                .strip();
+        if (!name.startsWith(prefix)) {
+            return unusable(
+                    name,
+                    "does not start with '" + prefix + "'. " + another
+                            + ", or change errors.deadletterqueue.topic.name.prefix for the cluster");
+        }
+        TopicImage topic = image.topic(name).orElse(null);
+        if (topic == null) {
+            return isTrue(configs.nodeValue("errors.deadletterqueue.auto.create.topics.enable")
+                            .orElse(""))
+                    ? new ToCreate(name)
+                    : unusable(name, "does not exist. Run: chronik topic create " + name + " -c " + ENABLE + "=true");
+        }
+        if (!isTrue(configs.topicValue(name, ENABLE).orElse("")))
+            return unusable(name, "does not accept dead letters. " + alter(name, ENABLE + "=true"));
+        if (image.links().readOnlyMirror(topic.id()).isPresent())
+            return unusable(name, "is a read-only mirror. " + another + ", or run chronik link promote");
+        return new Ready(
+                new TopicIdPartition(
+                        topic.id(), source.partition() % topic.partitions().size(), name),
+                isTrue(group.getOrDefault("errors.deadletterqueue.copy.record.enable", "true")),
+                Integer.parseInt(configs.topicValue(name, "max.message.bytes")
+                        .orElseThrow()
+                        .strip()),
+                ListValue.elements(configs.topicValue(name, "cleanup.policy").orElseThrow())
+                        .contains("compact"));
+    }
+
+    /// The sentence that tells an operator how to change a topic's setting.
+    static String alter(String topic, String setting) {
+        return "Run: chronik topic alter " + topic + " -c " + setting;
+    }
+
+    private static Unusable unusable(String topic, String problem) {
+        return new Unusable("the dead-letter topic " + topic + " " + problem);
+    }
+
+    private static boolean isTrue(String value) {
+        return Boolean.parseBoolean(value.strip());
+    }
+
+    /// Decides from the current metadata. Thread-safe.
+    interface Source {
+        Destination of(String groupId, TopicIdPartition source);
+    }
+}

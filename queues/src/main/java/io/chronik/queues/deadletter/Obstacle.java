@@ -1,0 +1,94 @@
+package io.chronik.queues.deadletter;
+
+import io.chronik.server.api.ErrorMapping;
+import java.util.concurrent.CompletionException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/// Why an attempt to write dead letters failed.
+///
+/// @param reason what is wrong, and how to fix it; never a record's contents
+record Obstacle(Scope scope, String reason) {
+    enum Scope {
+        /// Usually over within seconds, such as a change of leader.
+        PASSING,
+        /// Concerns all dead letters, until an operator acts.
+        TOPIC,
+        /// Concerns only some records, so the others can go on.
+        RECORD
+    }
+
+    static Obstacle tooLarge(Destination.Ready to, long offset, int sizeBytes) {
+        String topic = to.partition().topic();
+        return new Obstacle(
+                Scope.RECORD,
+                "the dead letter of offset " + offset + " has " + sizeBytes + " bytes with its headers, more than "
+                        + topic + " accepts. " + Destination.alter(topic, "max.message.bytes=" + 2L * sizeBytes));
+    }
+
+    static Obstacle lacksKey(Destination.Ready to, long offset) {
+        String topic = to.partition().topic();
+        return new Obstacle(
+                Scope.RECORD,
+                "the dead letter of offset " + offset + " has no key, and " + topic + " is compacted. "
+                        + Destination.alter(topic, "cleanup.policy=delete"));
+    }
+
+    static Obstacle ofCreation(String topic, Throwable failure) {
+        return new Obstacle(
+                Scope.TOPIC,
+                "the dead-letter topic " + topic + " cannot be created (" + messageOf(failure)
+                        + "). Fix that, or create it with " + Destination.ENABLE + "=true");
+    }
+
+    static Obstacle ofRead(TopicIdPartition from, long offset, Throwable failure) {
+        Errors error = ErrorMapping.of(failure);
+        String record = "offset " + offset + " of " + from.topicPartition() + " cannot be read";
+        return switch (error) {
+            case MESSAGE_TOO_LARGE -> new Obstacle(Scope.RECORD, record + ": " + messageOf(failure));
+            case CORRUPT_MESSAGE ->
+                new Obstacle(Scope.RECORD, record + " because it is corrupt. See chronik health for damaged logs");
+            default -> new Obstacle(Scope.PASSING, record + " (" + error + "). See chronik health");
+        };
+    }
+
+    static Obstacle ofWrite(TopicIdPartition to, long offset, Throwable failure) {
+        Errors error = ErrorMapping.of(failure);
+        String topic = to.topic();
+        String partition = "the dead-letter partition " + to.topicPartition();
+        String rejects = topic + " rejects the dead letter of offset " + offset;
+        return switch (error) {
+            case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE ->
+                new Obstacle(
+                        Scope.RECORD,
+                        rejects + " as too large. Raise the topic's max.message.bytes,"
+                                + " max.decompressed.message.bytes or segment.bytes");
+            case INVALID_TIMESTAMP ->
+                new Obstacle(
+                        Scope.RECORD,
+                        rejects + " because of the original's timestamp. "
+                                + Destination.alter(topic, "message.timestamp.type=LogAppendTime"));
+            case INVALID_RECORD, CORRUPT_MESSAGE ->
+                new Obstacle(
+                        Scope.RECORD,
+                        rejects + " as invalid. Set the topic's chronik.key.schema.validation and"
+                                + " chronik.value.schema.validation to off");
+            case NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND ->
+                new Obstacle(
+                        Scope.TOPIC,
+                        partition + " has fewer in-sync replicas than min.insync.replicas. Start the nodes that"
+                                + " chronik health reports as missing");
+            case KAFKA_STORAGE_ERROR ->
+                new Obstacle(
+                        Scope.TOPIC, partition + " is on a disk that is full or has failed. Free space on its leader");
+            default ->
+                new Obstacle(Scope.PASSING, partition + " cannot be written (" + error + "). See chronik health");
+        };
+    }
+
+    private static String messageOf(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return String.valueOf(cause.getMessage());
+    }
+}

@@ -1,0 +1,232 @@
+package io.chronik.queues.deadletter;
+
+import io.chronik.base.Lane;
+import io.chronik.queues.deadletter.DeadOffsets.Cause;
+import io.chronik.queues.deadletter.DeadOffsets.Dead;
+import io.chronik.queues.partition.DeadLetterRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads failed records and writes their dead letters, one batch at a time. Runs on its share partition's lane, and
+/// holds only offsets between attempts.
+///
+/// When the topic rejects a batch because of a record, the batch is halved until that record is alone. The record is
+/// then set aside and tried again from time to time, so that it does not hold up the others.
+final class PartitionOutbox implements Outbox {
+    static final int MAX_BATCH_RECORDS = 500;
+    private static final int READ_BYTES = 512 << 10;
+    private static final long FIRST_RETRY_MS = 50;
+    private static final long RETRY_MS = 1_000;
+
+    /// Added to the pause between two passes over the records that are set aside, for each of them.
+    private static final long RETRY_PER_RECORD_MS = 10;
+
+    /// A passing obstacle is a stall once it has lasted this long.
+    private static final long PATIENCE_MS = 3_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final DeadLetters node;
+    private final Letters letters;
+    private final Lane lane;
+    private final Listener listener;
+    private final DeadOffsets waiting = new DeadOffsets();
+    private final DeadOffsets setAside = new DeadOffsets();
+
+    private int batchRecords = MAX_BATCH_RECORDS;
+
+    /// Whether an attempt is running, or the pause after a failed one.
+    private boolean isBusy;
+
+    private boolean isClosed;
+    private long failingSinceMs = NEVER;
+    private @Nullable String topicStall;
+    private @Nullable String recordStall;
+
+    /// The next offset to try in the current pass over [#setAside], or NEVER between passes.
+    private long passOffset = NEVER;
+
+    private boolean isPassScheduled;
+    private boolean triedSetAsideLast;
+
+    PartitionOutbox(DeadLetters node, Letters letters, Lane lane, Listener listener) {
+        this.node = node;
+        this.letters = letters;
+        this.lane = lane;
+        this.listener = listener;
+    }
+
+    @Override
+    public void add(DeadLetterRange range) {
+        waiting.add(range.firstOffset(), range.lastOffset(), new Cause(range.deliveryCount(), range.cause()));
+        int length = (int) Math.min(range.lastOffset() - range.firstOffset() + 1, setAside.count());
+        for (Dead aside : setAside.from(range.firstOffset(), length)) waiting.remove(aside.offset(), aside.offset());
+        next();
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return Optional.ofNullable(topicStall != null ? topicStall : recordStall);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        node.report().onIdle(this);
+    }
+
+    private void next() {
+        if (isClosed) return;
+        if (setAside.count() == 0) recordStall = null;
+        publish();
+        if (isBusy) return;
+        if (setAside.from(passOffset, 1).isEmpty()) schedulePass();
+        if (waiting.count() == 0 && passOffset == NEVER) return;
+        isBusy = true;
+        node.turns().take(() -> lane.execute(this::attempt));
+    }
+
+    private void publish() {
+        long count = waiting.count() + setAside.count();
+        if (count == 0) node.report().onIdle(this);
+        else node.report().onBacklog(this, letters, Math.min(waiting.firstOffset(), setAside.firstOffset()), count);
+    }
+
+    private void schedulePass() {
+        passOffset = NEVER;
+        if (isPassScheduled || setAside.count() == 0) return;
+        isPassScheduled = true;
+        lane.after(RETRY_MS + RETRY_PER_RECORD_MS * setAside.count(), () -> {
+            isPassScheduled = false;
+            passOffset = 0;
+            next();
+        });
+    }
+
+    /// Holds a turn until [#finish].
+    private void attempt() {
+        List<Dead> dead = pick();
+        if (isClosed || dead.isEmpty()) {
+            finish(0);
+            return;
+        }
+        switch (node.destinations().of(letters.groupId(), letters.source())) {
+            case Destination.Unusable(String reason) -> onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));
+            case Destination.ToCreate(String topic) ->
+                await(
+                        node.client().createDeadLetterTopic(topic),
+                        dead,
+                        failure -> Obstacle.ofCreation(topic, failure),
+                        _ -> finish(FIRST_RETRY_MS));
+            case Destination.Ready to -> read(dead, to);
+        }
+    }
+
+    /// New records and those that are set aside take turns.
+    private List<Dead> pick() {
+        List<Dead> again = setAside.from(passOffset, 1);
+        triedSetAsideLast = !again.isEmpty() && (waiting.count() == 0 || !triedSetAsideLast);
+        return triedSetAsideLast ? again : waiting.from(0, batchRecords);
+    }
+
+    private void read(List<Dead> dead, Destination.Ready to) {
+        if (!letters.needsRead(to)) {
+            write(dead, Selection.deletedBefore(Long.MAX_VALUE), to);
+            return;
+        }
+        List<Long> offsets = dead.stream().map(Dead::offset).toList();
+        await(
+                node.client().read(letters.storedIn(), offsets, READ_BYTES),
+                dead.subList(0, 1),
+                failure -> Obstacle.ofRead(letters.storedIn(), offsets.getFirst(), failure),
+                selection -> write(dead, selection, to));
+    }
+
+    private void write(List<Dead> dead, Selection read, Destination.Ready to) {
+        Letters.Batch batch = letters.batch(dead, read, to, node.clock().nowMs());
+        List<Dead> covered = batch.covered();
+        long firstOffset = covered.getFirst().offset();
+        int sizeBytes = batch.records().sizeInBytes();
+        if (sizeBytes > to.maxBatchBytes()) onFailed(covered, Obstacle.tooLarge(to, firstOffset, sizeBytes));
+        else if (to.isCompacted() && batch.lacksKey()) onFailed(covered, Obstacle.lacksKey(to, firstOffset));
+        else if (batch.letterCount() == 0) onWritten(batch);
+        else {
+            await(
+                    node.client().produce(to.partition(), batch.records()),
+                    covered,
+                    failure -> Obstacle.ofWrite(to.partition(), firstOffset, failure),
+                    _ -> onWritten(batch));
+        }
+    }
+
+    private <T> void await(
+            CompletionStage<T> step, List<Dead> dead, Function<Throwable, Obstacle> obstacle, Consumer<T> then) {
+        var _ = step.whenComplete((result, failure) -> lane.execute(() -> {
+            if (isClosed) finish(0);
+            else if (failure != null) onFailed(dead, obstacle.apply(failure));
+            else then.accept(result);
+        }));
+    }
+
+    private void onWritten(Letters.Batch batch) {
+        node.report().onWritten(letters, batch.letterCount(), batch.withoutOriginal());
+        batchRecords = Math.min(MAX_BATCH_RECORDS, 2 * batchRecords);
+        onTopicUsable();
+        List<Dead> done = batch.covered();
+        int from = 0;
+        for (int i = 0; i < done.size(); i++) {
+            long lastOffset = done.get(i).offset();
+            if (i + 1 < done.size() && done.get(i + 1).offset() == lastOffset + 1) continue;
+            long firstOffset = done.get(from).offset();
+            waiting.remove(firstOffset, lastOffset);
+            setAside.remove(firstOffset, lastOffset);
+            if (!isClosed) listener.onCopied(firstOffset, lastOffset);
+            from = i + 1;
+        }
+        finish(0);
+    }
+
+    private void onFailed(List<Dead> dead, Obstacle obstacle) {
+        if (obstacle.scope() == Obstacle.Scope.RECORD) {
+            onTopicUsable();
+            batchRecords = Math.max(1, dead.size() / 2);
+            if (dead.size() == 1) putAside(dead.getFirst(), obstacle.reason());
+            finish(0);
+            return;
+        }
+        failingSinceMs = Math.min(failingSinceMs, lane.nowMs());
+        long failingMs = lane.nowMs() - failingSinceMs;
+        if (obstacle.scope() == Obstacle.Scope.TOPIC || failingMs >= PATIENCE_MS) topicStall = obstacle.reason();
+        finish(Math.clamp(failingMs / 4, FIRST_RETRY_MS, RETRY_MS));
+    }
+
+    private void putAside(Dead dead, String reason) {
+        waiting.remove(dead.offset(), dead.offset());
+        setAside.add(dead.offset(), dead.offset(), dead.cause());
+        if (triedSetAsideLast) passOffset = dead.offset() + 1;
+        if (dead.offset() == setAside.firstOffset()) recordStall = reason;
+    }
+
+    private void onTopicUsable() {
+        failingSinceMs = NEVER;
+        topicStall = null;
+    }
+
+    /// Ends an attempt, and starts the next after `pauseMs`.
+    private void finish(long pauseMs) {
+        node.turns().release();
+        Runnable resume = () -> {
+            isBusy = false;
+            next();
+        };
+        if (pauseMs == 0) resume.run();
+        else if (!isClosed) {
+            publish();
+            lane.after(pauseMs, resume);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.chronik.queues.deadletter;
+
+import io.chronik.admin.redrive.BatchRecords;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// The result of reading some offsets of a partition. A requested offset below `endOffset` that is not in `records`
+/// has been deleted or compacted. Nothing is known about the later ones.
+public record Selection(Map<Long, Record> records, long endOffset) {
+    /// For a read below the log start offset.
+    public static Selection deletedBefore(long startOffset) {
+        return new Selection(Map.of(), startOffset);
+    }
+
+    /// Picks `offsets` from `batches`, which were fetched at the first of them. The result covers at least that one.
+    ///
+    /// @throws org.apache.kafka.common.errors.ApiException if the first offset cannot be read
+    public static Selection of(MemoryRecords batches, List<Long> offsets, int maxBytes) {
+        Picker picker = new Picker(new TreeSet<>(offsets), maxBytes);
+        for (RecordBatch batch : batches.batches()) if (!picker.pickFrom(batch)) break;
+        long firstOffset = offsets.getFirst();
+        if (picker.tooLargeOffset == firstOffset) {
+            throw new RecordTooLargeException("it decompresses to more than " + BatchRecords.MAX_RECORD_BYTES
+                    + " bytes. Delete it with kafka-delete-records");
+        }
+        long endOffset = Math.min(picker.endOffset, picker.tooLargeOffset);
+        if (endOffset <= firstOffset)
+            throw new OffsetNotAvailableException("the leader does not serve offset " + firstOffset + " yet");
+        return new Selection(picker.records, endOffset);
+    }
+
+    private static final class Picker {
+        private final NavigableSet<Long> wanted;
+        private final Map<Long, Record> records = new HashMap<>();
+        private long leftBytes;
+        private long endOffset;
+        private long tooLargeOffset = Long.MAX_VALUE;
+
+        Picker(NavigableSet<Long> wanted, int maxBytes) {
+            this.wanted = wanted;
+            this.leftBytes = maxBytes;
+        }
+
+        /// Returns whether to go on with the next batch.
+        boolean pickFrom(RecordBatch batch) {
+            Long next = wanted.ceiling(batch.baseOffset());
+            if (next != null && next <= batch.lastOffset()) {
+                if (!batch.isValid() && !records.isEmpty()) return false;
+                batch.ensureValid();
+                if (!BatchRecords.forEach(batch, this::pick, this::onTooLarge)) return false;
+            }
+            endOffset = batch.nextOffset();
+            return next != null;
+        }
+
+        private boolean pick(Record record) {
+            endOffset = record.offset() + 1;
+            if (wanted.contains(record.offset())) {
+                records.put(record.offset(), record);
+                leftBytes -= record.sizeInBytes();
+            }
+            return leftBytes > 0 && endOffset <= wanted.last();
+        }
+
+        private void onTooLarge(long offset) {
+            if (wanted.contains(offset)) tooLargeOffset = Math.min(tooLargeOffset, offset);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.admin.redrive.RedriveResponse.Outcome;
+import io.chronik.queues.redrive.LedgerRequest.Candidate;
+import io.chronik.queues.redrive.LedgerRequest.Entry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/// The state of every dead letter that was ever returned. One write both returns a letter and rules out returning it
+/// again, so a redrive can be interrupted anywhere. Pure; not thread-safe.
+///
+/// A decision changes nothing. The caller makes its changes durable, and then [applies][#apply] them.
+final class Ledger {
+    /// The heap of a page apart from its runs.
+    private static final int PAGE_BYTES = 160;
+
+    /// Bounds the size of one write.
+    private static final int MAX_PAGES = 256;
+
+    /// @param page null deletes it
+    record Change(QueueId queue, LetterId start, @Nullable LedgerPage page) {}
+
+    record Decision(List<Change> changes, LedgerResponse response) {}
+
+    private final Map<QueueId, NavigableMap<LetterId, LedgerPage>> queues = new LinkedHashMap<>();
+    private long heapBytes;
+
+    Decision decide(LedgerRequest.Return request) {
+        Draft draft = new Draft();
+        List<Outcome> outcomes = new ArrayList<>();
+        Set<QueueId> touched = new LinkedHashSet<>();
+        int returned = 0;
+        for (Candidate candidate : request.candidates()) {
+            if (returned == request.limit()) break;
+            int state = candidate.isDuplicate() ? LetterState.FINISHED : LetterState.RETURNED;
+            if (draft.stateOf(candidate.queue(), candidate.letter()) != LetterState.NOT_RETURNED) {
+                outcomes.add(Outcome.RETURNED_BEFORE);
+                continue;
+            }
+            draft.raise(candidate.queue(), candidate.letter(), state);
+            touched.add(candidate.queue());
+            outcomes.add(candidate.isDuplicate() ? Outcome.DUPLICATE : Outcome.RETURNED);
+            if (!candidate.isDuplicate()) returned++;
+        }
+        List<Change> changes = new ArrayList<>();
+        if (!request.dryRun()) {
+            changes.addAll(finishedBefore(touched, request.logStart()));
+            changes.addAll(draft.changes(-1));
+        }
+        return new Decision(changes, new LedgerResponse.Returned(outcomes));
+    }
+
+    /// Deletes the finished pages whose dead letters have all left their topic.
+    private List<Change> finishedBefore(Set<QueueId> touched, LetterId logStart) {
+        List<Change> deletions = new ArrayList<>();
+        for (QueueId queue : touched) {
+            pagesOf(queue).subMap(logStart.at(0), LedgerPage.startOf(logStart)).forEach((start, page) -> {
+                if (page.unfinishedCount() == 0 && deletions.size() < MAX_PAGES)
+                    deletions.add(new Change(queue, start, null));
+            });
+        }
+        return deletions;
+    }
+
+    /// The pages that letters are taken from are written even if their states stay the same. That stores the leader
+    /// epoch, and shows that this ledger is still the current one.
+    Decision decide(LedgerRequest.Exchange request) {
+        QueueId queue = request.queue();
+        NavigableMap<LetterId, LedgerPage> pages = pagesOf(queue);
+        if (pages.values().stream().anyMatch(page -> page.leaderEpoch() > request.leaderEpoch()))
+            return new Decision(List.of(), new LedgerResponse.Fenced());
+        long unfinished =
+                pages.values().stream().mapToLong(LedgerPage::unfinishedCount).sum();
+        Draft draft = new Draft();
+        for (Entry change : request.changes()) {
+            int before = draft.stateOf(queue, change.letter());
+            if (before == LetterState.NOT_RETURNED) continue; // Its page was deleted.
+            draft.raise(queue, change.letter(), change.state());
+            if (before != LetterState.FINISHED && change.state() == LetterState.FINISHED) unfinished--;
+        }
+        List<Entry> taken = new ArrayList<>();
+        int pageCount = 0;
+        for (var page : pages.entrySet()) {
+            if (taken.size() == request.wanted() || pageCount == MAX_PAGES) break;
+            if (page.getValue().unfinishedCount() == 0) continue;
+            pageCount++;
+            LetterId start = page.getKey();
+            int[] states = draft.edit(queue, start);
+            for (int i = 0; i < states.length && taken.size() < request.wanted(); i++) {
+                if (LetterState.isUnfinished(states[i])) taken.add(new Entry(start.at(start.offset() + i), states[i]));
+            }
+        }
+        return new Decision(draft.changes(request.leaderEpoch()), new LedgerResponse.Exchanged(taken, unfinished));
+    }
+
+    /// Deletes some of the pages whose source or dead-letter topic is gone.
+    List<Change> withoutTopics(Predicate<Uuid> isGone) {
+        List<Change> deletions = new ArrayList<>();
+        queues.forEach((queue, pages) -> {
+            for (LetterId start : pages.keySet()) {
+                if (deletions.size() < MAX_PAGES && (isGone.test(queue.topicId()) || isGone.test(start.topicId())))
+                    deletions.add(new Change(queue, start, null));
+            }
+        });
+        return deletions;
+    }
+
+    /// How much the heap would grow by `changes`.
+    long growthBytes(List<Change> changes) {
+        return changes.stream().mapToLong(this::growthBytes).sum();
+    }
+
+    private long growthBytes(Change change) {
+        return bytesOf(change.page()) - bytesOf(pagesOf(change.queue()).get(change.start()));
+    }
+
+    private static long bytesOf(@Nullable LedgerPage page) {
+        return page == null ? 0 : PAGE_BYTES + page.sizeBytes();
+    }
+
+    void apply(Change change) {
+        heapBytes += growthBytes(change);
+        NavigableMap<LetterId, LedgerPage> pages = queues.computeIfAbsent(change.queue(), _ -> new TreeMap<>());
+        if (change.page() == null) pages.remove(change.start());
+        else pages.put(change.start(), change.page());
+        if (pages.isEmpty()) queues.remove(change.queue());
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private NavigableMap<LetterId, LedgerPage> pagesOf(QueueId queue) {
+        return queues.getOrDefault(queue, Collections.emptyNavigableMap());
+    }
+
+    /// The pages that a decision has read, and those that it writes.
+    private final class Draft {
+        private record Key(QueueId queue, LetterId start) {}
+
+        private final Map<Key, int[]> read = new LinkedHashMap<>();
+        private final Map<Key, int[]> edited = new LinkedHashMap<>();
+
+        int stateOf(QueueId queue, LetterId letter) {
+            return states(new Key(queue, LedgerPage.startOf(letter)))[LedgerPage.indexOf(letter)];
+        }
+
+        void raise(QueueId queue, LetterId letter, int state) {
+            edit(queue, LedgerPage.startOf(letter))[LedgerPage.indexOf(letter)] =
+                    Math.max(state, stateOf(queue, letter));
+        }
+
+        int[] edit(QueueId queue, LetterId start) {
+            return edited.computeIfAbsent(new Key(queue, start), this::states);
+        }
+
+        private int[] states(Key key) {
+            return read.computeIfAbsent(key, _ -> stored(key).states());
+        }
+
+        private LedgerPage stored(Key key) {
+            return pagesOf(key.queue()).getOrDefault(key.start(), LedgerPage.EMPTY);
+        }
+
+        List<Change> changes(int leaderEpoch) {
+            List<Change> changes = new ArrayList<>();
+            edited.forEach((key, states) -> changes.add(new Change(
+                    key.queue(),
+                    key.start(),
+                    LedgerPage.of(states, Math.max(leaderEpoch, stored(key).leaderEpoch())))));
+            return changes;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.admin.extension.Extension;
+import java.util.List;
+
+/// What nodes send each other about redriven records.
+sealed interface LedgerRequest {
+    static Extension<LedgerRequest, LedgerResponse> extension() {
+        return new Extension<>(Redrives.PEER_TAG, "redrive", LedgerRequest.class, LedgerResponse.class);
+    }
+
+    /// To the ledger's leader: returns those of `candidates` that were not returned before, in order, up to `limit`.
+    ///
+    /// @param logStart the start of the candidates' dead-letter partition; what lies before it can be forgotten
+    record Return(List<Candidate> candidates, LetterId logStart, int limit, boolean dryRun) implements LedgerRequest {}
+
+    /// @param isDuplicate marks the letter as finished instead, because another copy of it has been returned
+    record Candidate(QueueId queue, LetterId letter, boolean isDuplicate) {}
+
+    /// From a share partition's leader to the ledger's: stores `changes`, and takes the first `wanted` letters that
+    /// are unfinished afterwards. Taking letters fences all earlier leaders of the share partition.
+    record Exchange(QueueId queue, int leaderEpoch, List<Entry> changes, int wanted) implements LedgerRequest {}
+
+    /// @param state a [LetterState]
+    record Entry(LetterId letter, int state) {}
+
+    /// To the leader of share partitions: they have new letters.
+    record Wake(List<QueueId> queues) implements LedgerRequest {}
+}

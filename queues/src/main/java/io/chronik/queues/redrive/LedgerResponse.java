@@ -1,0 +1,19 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.admin.redrive.RedriveResponse.Outcome;
+import io.chronik.queues.redrive.LedgerRequest.Entry;
+import java.util.List;
+
+/// The response to a [LedgerRequest].
+sealed interface LedgerResponse {
+    /// One outcome for each candidate, up to the one that reached the limit.
+    record Returned(List<Outcome> outcomes) implements LedgerResponse {}
+
+    /// @param unfinishedCount of the whole share partition
+    record Exchanged(List<Entry> taken, long unfinishedCount) implements LedgerResponse {}
+
+    /// A newer leader of the share partition has taken letters. Nothing was changed.
+    record Fenced() implements LedgerResponse {}
+
+    record Woken() implements LedgerResponse {}
+}

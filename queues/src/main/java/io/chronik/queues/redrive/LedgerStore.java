@@ -1,0 +1,167 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.base.MemoryPool;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.replication.Acks;
+import io.chronik.replication.AppendOutcome;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.WallClock;
+import io.chronik.server.api.ErrorMapping;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the [Ledger] in the only partition of its topic, while this node leads that. One request is decided and
+/// committed at a time, so the ledger in memory never has uncommitted changes. After a failed write it is read
+/// again.
+///
+/// Thread-safe. Every method blocks, and fails with a Kafka `ApiException`.
+final class LedgerStore {
+    private static final int TIMEOUT_MS = 5_000;
+    private static final int READ_BYTES = 1 << 20;
+
+    private record Loaded(Partition partition, int leaderEpoch, Ledger ledger) {
+        boolean isCurrent() {
+            PartitionView view = partition.view();
+            return view.leading() && view.leaderEpoch() == leaderEpoch;
+        }
+    }
+
+    private final Supplier<Optional<Partition>> replica;
+    private final MemoryPool memory;
+    private final WallClock clock;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private @Nullable Loaded loaded;
+
+    LedgerStore(Supplier<Optional<Partition>> replica, MemoryPool memory, WallClock clock) {
+        this.replica = replica;
+        this.memory = memory;
+        this.clock = clock;
+    }
+
+    LedgerResponse handle(LedgerRequest.Return request) {
+        return run(ledger -> {
+            Ledger.Decision decision = ledger.decide(request);
+            long growthBytes = ledger.growthBytes(decision.changes());
+            if (growthBytes > 0 && !memory.fits(growthBytes)) throw memory.reject("this redrive", growthBytes);
+            return decision;
+        });
+    }
+
+    LedgerResponse handle(LedgerRequest.Exchange request) {
+        return run(ledger -> ledger.decide(request));
+    }
+
+    /// Frees the ledger if this node no longer leads it, and otherwise forgets deleted topics.
+    void sweep(Predicate<Uuid> isGone) {
+        lock();
+        try {
+            Loaded now = loaded;
+            if (now != null && now.isCurrent()) commit(now, now.ledger().withoutTopics(isGone));
+            else unload();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private LedgerResponse run(Function<Ledger, Ledger.Decision> decider) {
+        lock();
+        try {
+            Loaded now = current();
+            Ledger.Decision decision = decider.apply(now.ledger());
+            commit(now, decision.changes());
+            return decision.response();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void lock() {
+        try {
+            if (lock.tryLock(TIMEOUT_MS, TimeUnit.MILLISECONDS)) return;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new TimeoutException("The leader of the redrive topic is busy.");
+    }
+
+    private Loaded current() {
+        Partition partition = replica.get().orElseThrow(LedgerStore::notLeader);
+        Loaded now = loaded;
+        if (now != null && now.partition().equals(partition) && now.isCurrent()) return now;
+        unload();
+        PartitionView view = partition.view();
+        if (!view.leading() || !view.servesLatest()) throw notLeader();
+        if (view.highWatermark() < view.log().endOffset())
+            throw Errors.NOT_ENOUGH_REPLICAS.exception("The redrive topic waits for its replicas.");
+        now = new Loaded(partition, view.leaderEpoch(), read(view.log()));
+        memory.add(now.ledger().heapBytes());
+        loaded = now;
+        return now;
+    }
+
+    private static Ledger read(LogView log) {
+        Ledger ledger = new Ledger();
+        long offset = log.startOffset();
+        while (offset < log.endOffset()) {
+            try (LogSlice slice = log.read(offset, log.endOffset(), READ_BYTES, true)) {
+                if (slice.sizeBytes() == 0) break;
+                for (var batch : MemoryRecords.readableRecords(slice.copy()).batches()) {
+                    for (var record : batch) ledger.apply(LedgerCodec.decode(record.key(), record.value()));
+                    offset = batch.nextOffset();
+                }
+            } catch (IOException | RuntimeException e) {
+                throw new KafkaStorageException(
+                        "Cannot read the redrive topic at offset " + offset + ": " + e.getMessage(), e);
+            }
+        }
+        return ledger;
+    }
+
+    private void commit(Loaded into, List<Ledger.Change> changes) {
+        if (changes.isEmpty()) return;
+        long nowMs = clock.nowMs();
+        MemoryRecords batch = MemoryRecords.withRecords(
+                Compression.NONE,
+                changes.stream().map(one -> LedgerCodec.encode(one, nowMs)).toArray(SimpleRecord[]::new));
+        CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+        into.partition().lane().execute(() -> {
+            if (into.isCurrent()) into.partition().append(batch, Acks.ALL, TIMEOUT_MS, outcome::complete);
+            else outcome.complete(new AppendOutcome.NotLeader());
+        });
+        Errors error = ErrorMapping.of(outcome.join());
+        if (error != Errors.NONE) {
+            unload();
+            throw error.exception("Cannot write to the redrive topic: " + error.message());
+        }
+        long beforeBytes = into.ledger().heapBytes();
+        changes.forEach(into.ledger()::apply);
+        memory.add(into.ledger().heapBytes() - beforeBytes);
+    }
+
+    private void unload() {
+        if (loaded != null) memory.add(-loaded.ledger().heapBytes());
+        loaded = null;
+    }
+
+    private static NotLeaderOrFollowerException notLeader() {
+        return new NotLeaderOrFollowerException("The redrive topic is changing its leader.");
+    }
+}

@@ -1,0 +1,90 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.coordinators.InternalTopic;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Partition;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.coordinator.InternalTopicCreator;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.peer.PeerNetwork.Purpose;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// The ledger's internal topic, and the way to its leader. Thread-safe.
+///
+/// @param local handles a request on this node, and may block
+record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerResponse> local) implements LedgerClient {
+    private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
+    private static final int TIMEOUT_MS = 12_000;
+
+    /// The topic's own configs, so that no default of the cluster can delete or reject a page.
+    private static final Map<String, String> CONFIGS = Map.of(
+            "cleanup.policy", "compact",
+            "compression.type", "uncompressed",
+            "unclean.leader.election.enable", "false",
+            "max.message.bytes", Integer.toString(8 << 20),
+            "segment.bytes", Integer.toString(16 << 20));
+
+    /// A smaller cluster gets fewer replicas, and the controller adds more as nodes join.
+    CompletableFuture<Void> create() {
+        NodeSettings settings = cluster.node().config().settings();
+        short replicas = settings.isSet(REPLICATION_FACTOR) ? (short) settings.number(REPLICATION_FACTOR) : 3;
+        InternalTopic topic = new InternalTopic(InternalTopics.REDRIVE, 1, replicas, CONFIGS, MetadataVersions.QUEUES);
+        return new InternalTopicCreator(cluster.metadata(), topic).ensureExists();
+    }
+
+    Optional<Partition> replica() {
+        return cluster.metadata()
+                .image()
+                .topic(InternalTopics.REDRIVE)
+                .flatMap(topic -> cluster.replicas().find(new TopicIdPartition(topic.id(), 0, topic.name())));
+    }
+
+    @Override
+    public boolean exists() {
+        return cluster.metadata().image().topic(InternalTopics.REDRIVE).isPresent();
+    }
+
+    @Override
+    public CompletionStage<LedgerResponse> send(LedgerRequest request) {
+        return cluster.metadata()
+                .image()
+                .partition(new TopicPartition(InternalTopics.REDRIVE, 0))
+                .filter(PartitionImage::hasLeader)
+                .map(partition -> sendTo(partition.leader(), request))
+                .orElseGet(() -> CompletableFuture.failedFuture(new LeaderNotAvailableException(
+                        "The topic " + InternalTopics.REDRIVE + " has no leader; see chronik health.")));
+    }
+
+    CompletionStage<LedgerResponse> sendTo(int nodeId, LedgerRequest request) {
+        if (nodeId == cluster.nodeId())
+            return CompletableFuture.supplyAsync(() -> local.apply(request), Thread::startVirtualThread);
+        var carrier =
+                new DescribeClusterRequest.Builder(LedgerRequest.extension().request(request));
+        return cluster.peers()
+                .to(nodeId, Purpose.REDRIVE)
+                .send(carrier, TIMEOUT_MS)
+                .thenApply(response -> {
+                    response.release().run();
+                    return responseIn(((DescribeClusterResponse) response.body()).data());
+                });
+    }
+
+    private static LedgerResponse responseIn(DescribeClusterResponseData carrier) {
+        if (carrier.errorCode() != Errors.NONE.code())
+            throw Errors.forCode(carrier.errorCode()).exception(carrier.errorMessage());
+        return LedgerRequest.extension().responseIn(carrier).orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception);
+    }
+}

@@ -1,0 +1,70 @@
+package io.chronik.queues.redrive;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Counts and logs what happens to the redriven records of a node. Thread-safe.
+public final class RedriveReport {
+    private static final Logger LOG = LoggerFactory.getLogger(RedriveReport.class);
+    private static final long LOG_INTERVAL_MS = 60_000;
+    private static final long FINDING_MS = 3_600_000;
+
+    private final LongSupplier nowMs;
+    private long returnedCount;
+    private long lostCount;
+    private long lostAtMs;
+    private long lossQuietUntilMs = Long.MIN_VALUE;
+    private long failureQuietUntilMs = Long.MIN_VALUE;
+
+    RedriveReport(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    synchronized void onReturned(long count) {
+        returnedCount += count;
+    }
+
+    synchronized void onLost(String groupId, TopicIdPartition source, int count) {
+        lostCount += count;
+        lostAtMs = nowMs.getAsLong();
+        if (lostAtMs < lossQuietUntilMs) return;
+        lossQuietUntilMs = lostAtMs + LOG_INTERVAL_MS;
+        LOG.atWarn()
+                .addKeyValue("group", groupId)
+                .addKeyValue("partition", source.topicPartition())
+                .addKeyValue("records", count)
+                .log("redriven records were deleted before the group received them");
+    }
+
+    synchronized void onFailure(String groupId, TopicIdPartition source, String message, Errors error) {
+        if (nowMs.getAsLong() < failureQuietUntilMs) return;
+        failureQuietUntilMs = nowMs.getAsLong() + LOG_INTERVAL_MS;
+        LOG.atWarn()
+                .addKeyValue("group", groupId)
+                .addKeyValue("partition", source.topicPartition())
+                .addKeyValue("error", error)
+                .log(message);
+    }
+
+    /// The dead letters that clients of this node have returned.
+    public synchronized long returnedCount() {
+        return returnedCount;
+    }
+
+    public synchronized long lostCount() {
+        return lostCount;
+    }
+
+    /// Reports a loss for an hour.
+    public synchronized List<String> findings() {
+        return lostCount == 0 || nowMs.getAsLong() - lostAtMs > FINDING_MS
+                ? List.of()
+                : List.of("redriven records were deleted before their share group received them (" + lostCount
+                        + " since this node started): raise the dead-letter topic's retention, and keep the group's"
+                        + " consumers running after a redrive");
+    }
+}

@@ -1,0 +1,177 @@
+package io.chronik.queues.redrive;
+
+import static io.chronik.server.extension.ExtensionService.require;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.redrive.RedriveRequest;
+import io.chronik.admin.redrive.RedriveResponse;
+import io.chronik.admin.redrive.RedriveResponse.Outcome;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.queues.redrive.LedgerRequest.Candidate;
+import io.chronik.server.api.ErrorMapping;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.extension.ExtensionService;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// Enters a client's dead letters in the ledger, on whichever node receives the request, and tells the leaders of
+/// their share partitions.
+record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveReport report)
+        implements ExtensionService<RedriveRequest, RedriveResponse> {
+    private static final int MAX_GROUP_CHARS = 1_000;
+
+    @Override
+    public Extension<RedriveRequest, RedriveResponse> extension() {
+        return RedriveRequest.extension();
+    }
+
+    /// The group receives a dead letter as a record of the source topic, and anyone who can write to the dead-letter
+    /// topic can make one up. So a redrive needs WRITE on the source topic.
+    @Override
+    public void authorize(RedriveRequest request, ClientPermissions permissions) {
+        require(
+                permissions,
+                Permission.of(ResourceType.GROUP, AclOperation.READ).on(request.group()));
+        require(
+                permissions,
+                Permission.of(ResourceType.TOPIC, AclOperation.READ).on(request.topic()));
+        for (String source : sourceTopics(request))
+            require(
+                    permissions,
+                    Permission.of(ResourceType.TOPIC, AclOperation.WRITE).on(source));
+    }
+
+    private static List<String> sourceTopics(RedriveRequest request) {
+        return request.letters().stream()
+                .map(RedriveRequest.Letter::sourceTopic)
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public RedriveResponse handle(RedriveRequest request, ClientPermissions permissions) {
+        ClusterImage image = metadata.image();
+        MetadataVersions.require(image, MetadataVersions.QUEUES, "Redrive");
+        check(request, image);
+        LetterId logStart = new LetterId(request.topicId(), request.partition(), request.startOffset());
+        List<Candidate> candidates = request.letters().stream()
+                .map(letter -> new Candidate(
+                        queueOf(request.group(), letter, image), logStart.at(letter.offset()), letter.isDuplicate()))
+                .toList();
+        if (candidates.isEmpty()) return new RedriveResponse(List.of());
+        var asked = new LedgerRequest.Return(candidates, logStart, request.limit(), request.dryRun());
+        if (request.dryRun() && !ledger.exists())
+            return outcomesOf(new Ledger().decide(asked).response());
+        await(ledger.create());
+        RedriveResponse response = outcomesOf(await(ledger.send(asked)));
+        if (request.dryRun()) return response;
+        report.onReturned(returnedCount(response));
+        wake(candidates, image);
+        return response;
+    }
+
+    private static void check(RedriveRequest request, ClusterImage image) {
+        boolean isValid = request.letters().size() <= RedriveRequest.MAX_LETTERS
+                && request.limit() > 0
+                && request.startOffset() >= 0
+                && request.letters().stream().allMatch(letter -> letter.offset() >= request.startOffset());
+        if (!isValid) {
+            throw new InvalidRequestException("A redrive request needs a positive limit, and at most "
+                    + RedriveRequest.MAX_LETTERS + " dead letters at or after its start offset.");
+        }
+        if (request.group().isEmpty() || request.group().length() > MAX_GROUP_CHARS)
+            throw new InvalidRequestException("Redrive needs a group id of 1 to " + MAX_GROUP_CHARS + " characters.");
+        TopicImage topic = image.topic(request.topic()).orElse(null);
+        if (topic == null
+                || !topic.id().equals(request.topicId())
+                || request.partition() < 0
+                || request.partition() >= topic.partitions().size()) {
+            throw new UnknownTopicIdException("Partition " + request.partition() + " of the dead-letter topic "
+                    + request.topic() + " does not exist, or the topic was created again.");
+        }
+    }
+
+    private static QueueId queueOf(String group, RedriveRequest.Letter letter, ClusterImage image) {
+        TopicPartition source = new TopicPartition(letter.sourceTopic(), letter.sourcePartition());
+        if (image.partition(source).isEmpty())
+            throw new UnknownTopicOrPartitionException("The source partition " + source + " does not exist.");
+        Uuid topicId = image.topic(source.topic()).orElseThrow().id();
+        return new QueueId(group, topicId, source.partition());
+    }
+
+    private static RedriveResponse outcomesOf(LedgerResponse response) {
+        return new RedriveResponse(((LedgerResponse.Returned) response).outcomes());
+    }
+
+    private static int returnedCount(RedriveResponse response) {
+        return Collections.frequency(response.outcomes(), Outcome.RETURNED);
+    }
+
+    /// Does not wait: a leader that misses this finds the letters at its next poll.
+    private void wake(List<Candidate> candidates, ClusterImage image) {
+        Map<Integer, List<QueueId>> byLeader = new TreeMap<>();
+        for (QueueId queue :
+                candidates.stream().map(Candidate::queue).distinct().toList()) {
+            image.partition(new TopicIdPartition(queue.topicId(), queue.partition(), null))
+                    .filter(PartitionImage::hasLeader)
+                    .ifPresent(partition -> byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
+                            .add(queue));
+        }
+        byLeader.forEach((leader, queues) -> {
+            var _ = ledger.sendTo(leader, new LedgerRequest.Wake(queues));
+        });
+    }
+
+    private static <T> T await(CompletionStage<T> step) {
+        try {
+            return step.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            Errors error = ErrorMapping.of(e);
+            if (error == Errors.NETWORK_EXCEPTION)
+                throw error.exception("The leader of the redrive topic cannot be reached.");
+            throw e.getCause() instanceof ApiException rejected ? rejected : e;
+        }
+    }
+
+    @Override
+    public List<AdminChange> changes(RedriveRequest request, short errorCode) {
+        return request.dryRun() ? List.of() : List.of(change(request, errorCode));
+    }
+
+    @Override
+    public List<AdminChange> changes(RedriveRequest request, RedriveResponse response) {
+        int count = returnedCount(response);
+        return request.dryRun() || count == 0
+                ? List.of()
+                : List.of(change(request, Errors.NONE.code()).with("records", count));
+    }
+
+    private static AdminChange change(RedriveRequest request, short errorCode) {
+        return AdminChange.of("dead letters redriven", errorCode)
+                .with("group", request.group())
+                .with("topic", request.topic())
+                .with("partition", request.partition())
+                .with("sourceTopics", sourceTopics(request));
+    }
+}

@@ -1,0 +1,121 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.admin.redrive.RedriveRequest;
+import io.chronik.admin.redrive.RedriveResponse;
+import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.server.api.ErrorMapping;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// Redrive on one node: the queues of the share partitions that it leads, the ledger if it leads that, and the
+/// requests of clients and other nodes. Thread-safe.
+public final class Redrives implements Redriven.Factory {
+    /// The extension that nodes use among themselves.
+    public static final int PEER_TAG = 30_064;
+
+    private static final long SWEEP_MS = 60_000;
+
+    private final ClusterContext cluster;
+    private final LedgerTopic topic;
+    private final LedgerStore store;
+    private final RedriveContext context;
+    private final Map<QueueId, RedriveQueue> queues = new ConcurrentHashMap<>();
+
+    public Redrives(ClusterContext cluster, DeadLetters deadLetters) {
+        this.cluster = cluster;
+        this.topic = new LedgerTopic(cluster, this::handle);
+        this.store =
+                new LedgerStore(topic::replica, cluster.memory().pool(MemoryKind.GROUPS), System::currentTimeMillis);
+        this.context = new RedriveContext(
+                topic,
+                deadLetters,
+                id -> cluster.metadata().image().topic(id).map(TopicImage::name),
+                new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
+        cluster.node().lanes().every(SWEEP_MS, () -> {
+            if (topic.exists()) Thread.startVirtualThread(this::sweep);
+        });
+    }
+
+    @Override
+    public Redriven open(
+            String groupId,
+            TopicIdPartition source,
+            int leaderEpoch,
+            QueueSettings settings,
+            Lane lane,
+            Runnable onAvailable) {
+        QueueId id = new QueueId(groupId, source.topicId(), source.partition());
+        RedriveQueue queue = new RedriveQueue(
+                context,
+                new RedriveQueue.Owner(groupId, source, leaderEpoch, onAvailable, closed -> queues.remove(id, closed)),
+                settings,
+                lane);
+        queues.put(id, queue);
+        queue.start();
+        return queue;
+    }
+
+    public ExtensionService<RedriveRequest, RedriveResponse> service() {
+        return new RedriveService(cluster.metadata(), topic, context.report());
+    }
+
+    public RedriveReport report() {
+        return context.report();
+    }
+
+    /// Handles a request of another node. Blocks.
+    public void onPeerRequest(ClientRequest request) {
+        var extension = LedgerRequest.extension();
+        DescribeClusterResponseData response;
+        try {
+            response = extension.response(handle(extension.requestIn(
+                    (DescribeClusterRequestData) request.body().data())));
+        } catch (ApiException e) {
+            response = new DescribeClusterResponseData()
+                    .setErrorCode(ErrorMapping.of(e).code())
+                    .setErrorMessage(e.getMessage());
+        }
+        request.reply(new DescribeClusterResponse(response));
+    }
+
+    private LedgerResponse handle(LedgerRequest request) {
+        return switch (request) {
+            case LedgerRequest.Return returned -> store.handle(returned);
+            case LedgerRequest.Exchange exchange -> store.handle(exchange);
+            case LedgerRequest.Wake wake -> {
+                for (QueueId id : wake.queues()) {
+                    RedriveQueue queue = queues.get(id);
+                    if (queue != null) queue.wake();
+                }
+                yield new LedgerResponse.Woken();
+            }
+        };
+    }
+
+    /// The image is read for each topic, so that it is not older than the pages.
+    private void sweep() {
+        try {
+            store.sweep(id -> {
+                ClusterImage image = cluster.metadata().image();
+                return image.topic(id).isEmpty()
+                        && image.trash().oldestFirst().stream()
+                                .noneMatch(trashed -> trashed.id().equals(id));
+            });
+        } catch (ApiException busy) {
+            // The next sweep tries again.
+        }
+    }
+}

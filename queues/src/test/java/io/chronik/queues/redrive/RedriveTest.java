@@ -1,0 +1,301 @@
+package io.chronik.queues.redrive;
+
+import static io.chronik.queues.deadletter.InMemoryTopics.text;
+import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
+import static io.chronik.queues.partition.Acknowledgement.REJECT;
+import static io.chronik.queues.partition.Acknowledgement.RELEASE;
+import static io.chronik.queues.redrive.RedriveFixture.DEAD;
+import static io.chronik.queues.redrive.RedriveFixture.JOBS;
+import static java.util.Optional.empty;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.redrive.RedriveCounts;
+import io.chronik.admin.redrive.RedriveFilter;
+import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.redrive.RedriveFixture.Fault;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.Record;
+import org.junit.jupiter.api.Test;
+
+class RedriveTest {
+    private static final String GROUP = "workers";
+    private static final QueueSettings PLAIN = RedriveFixture.settings(100, QueueSettings.Backoff.OFF, false);
+
+    private final RedriveFixture fixture = new RedriveFixture();
+
+    @Test
+    void onlyTheGroupThatFailedGetsTheOriginalBackAlthoughItHasExpired() {
+        // Given two groups that share a dead-letter topic
+        fixture.produce(6);
+        fixture.fail(GROUP, 4, 4);
+        fixture.fail("other", 3, 5);
+        fixture.topics.deleteBefore(JOBS, 6);
+        RedriveQueue own = fixture.lead(GROUP, 0, PLAIN);
+        RedriveQueue other = fixture.lead("other", 0, PLAIN);
+
+        // When
+        RedriveCounts counts = redrive();
+
+        // Then
+        assertThat(counts).isEqualTo(new RedriveCounts(1, 0, 0, 0, 0, 3));
+        assertThat(fixture.fetch(other, "m", 10)).isEmpty();
+        assertThat(fixture.fetch(own, "m", 10)).singleElement().satisfies(record -> {
+            assertThat(List.of(record.offset(), record.timestamp(), text(record.key()), text(record.value())))
+                    .isEqualTo(List.of(4L, 104L, "0", "job 4"));
+            assertThat(record.headers()).extracting(Header::key).containsExactly("third");
+        });
+    }
+
+    @Test
+    void aSecondRunReturnsOnlyWhatTheFilterSkipped() {
+        failed(3_000);
+        var thirds = new RedriveFilter(empty(), empty(), empty(), empty(), empty(), List.of("third=0"), empty());
+
+        assertThat(fixture.redrive(GROUP, thirds, true)).isEqualTo(new RedriveCounts(1_000, 0, 0, 2_000, 0, 0));
+        assertThat(fixture.redrive(GROUP, thirds, false)).isEqualTo(new RedriveCounts(1_000, 0, 0, 2_000, 0, 0));
+        assertThat(redrive()).isEqualTo(new RedriveCounts(2_000, 1_000, 0, 0, 0, 0));
+        assertThat(redrive()).isEqualTo(new RedriveCounts(0, 3_000, 0, 0, 0, 0));
+        assertThat(fixture.ledger.heapBytes()).isLessThan(1_000);
+    }
+
+    @Test
+    void everyConditionOfAFilterSelects() {
+        failed(4);
+        long laterMs = fixture.lanes.nowMs() + 5_000;
+        fixture.lanes.advance(5_000);
+        fixture.produce(1);
+        fixture.fail(GROUP, 4, 4);
+        Optional<Long> later = Optional.of(laterMs);
+        List<String> none = List.of();
+
+        assertThat(List.of(
+                        new RedriveFilter(Optional.of("mail"), empty(), empty(), empty(), empty(), none, empty()),
+                        new RedriveFilter(
+                                Optional.of("jobs"), Optional.of(0), empty(), empty(), empty(), none, empty()),
+                        new RedriveFilter(empty(), Optional.of(1), empty(), empty(), empty(), none, empty()),
+                        new RedriveFilter(empty(), empty(), later, empty(), empty(), none, empty()),
+                        new RedriveFilter(empty(), empty(), empty(), later, empty(), none, empty()),
+                        new RedriveFilter(empty(), empty(), empty(), empty(), Optional.of("1"), none, empty()),
+                        new RedriveFilter(empty(), empty(), empty(), empty(), empty(), List.of("third"), empty()),
+                        new RedriveFilter(empty(), empty(), empty(), empty(), empty(), none, Optional.of("REJECTED")),
+                        new RedriveFilter(empty(), empty(), empty(), empty(), empty(), none, Optional.of("count"))))
+                .map(filter -> fixture.redrive(GROUP, filter, true).redriven())
+                .containsExactly(0L, 5L, 0L, 1L, 4L, 2L, 5L, 5L, 0L);
+    }
+
+    @Test
+    void copiesOfOneDeadLetterAreReturnedOnce() {
+        failed(3);
+        fixture.fail(GROUP, 0, 2);
+
+        assertThat(redrive()).isEqualTo(new RedriveCounts(3, 0, 3, 0, 0, 0));
+        assertThat(fixture.lead(GROUP, 0, PLAIN).waiting()).isEqualTo(3);
+    }
+
+    @Test
+    void aRecordThatFailsAgainGetsANewDeadLetterThatCanBeRedriven() {
+        failed(2);
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        redrive();
+        fixture.fetch(queue, "m", 10);
+
+        fixture.acknowledge(queue, "m", 0, ACCEPT);
+        fixture.acknowledge(queue, "m", 1, REJECT);
+
+        Record again = fixture.topics.records(DEAD).getLast();
+        DeadLetter letter = DeadLetter.of(again).orElseThrow();
+        assertThat(List.of(letter.offset(), letter.redriveCount(), text(again.value())))
+                .isEqualTo(List.of(1L, 1, "job 1"));
+        assertThat(DeadLetter.originalHeaders(again)).hasSize(1);
+        assertThat(queue.waiting()).isZero();
+        assertThat(redrive()).isEqualTo(new RedriveCounts(1, 2, 0, 0, 0, 0));
+        assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(1L);
+    }
+
+    @Test
+    void withoutACopyTheRecordComesFromTheSourceWhileThatHasIt() {
+        fixture.copies = false;
+        failed(3);
+        fixture.topics.deleteBefore(JOBS, 1);
+        assertThat(redrive()).isEqualTo(new RedriveCounts(2, 0, 0, 0, 1, 0));
+        fixture.topics.deleteBefore(JOBS, 2);
+
+        List<Record> records = fixture.fetch(fixture.lead(GROUP, 0, PLAIN), "m", 10);
+
+        assertThat(records).map(record -> text(record.value())).containsExactly("job 2");
+        assertThat(fixture.report.lostCount()).isEqualTo(1);
+        assertThat(fixture.report.findings()).hasSize(1);
+    }
+
+    @Test
+    void locksBackOffAndTheDeliveryLimitApply() {
+        failed(1);
+        redrive();
+        RedriveQueue queue =
+                fixture.lead(GROUP, 0, RedriveFixture.settings(100, new QueueSettings.Backoff(500, 500), false));
+
+        assertThat(fixture.fetch(queue, "a", 1)).hasSize(1);
+        assertThat(fixture.acknowledge(queue, "b", 0, ACCEPT)).containsExactly(Errors.INVALID_RECORD_STATE);
+        fixture.lanes.advance(1_499);
+        assertThat(fixture.acknowledge(queue, "a", 0, ACCEPT)).containsExactly(Errors.INVALID_RECORD_STATE);
+        assertThat(fixture.fetch(queue, "b", 1)).isEmpty();
+        fixture.lanes.advance(1);
+        assertThat(fixture.fetch(queue, "b", 1)).hasSize(1);
+        fixture.onLane(() -> queue.release("b", false));
+        for (int delivery = 2; delivery <= 3; delivery++) {
+            assertThat(fixture.fetch(queue, "b", 1)).hasSize(1);
+            assertThat(fixture.acknowledge(queue, "b", 0, RELEASE)).containsExactly(Errors.NONE);
+            fixture.lanes.advance(500);
+        }
+
+        DeadLetter letter = DeadLetter.of(fixture.topics.records(DEAD).get(1)).orElseThrow();
+        assertThat(letter.deliveryCount()).isEqualTo(3);
+        assertThat(letter.message()).contains("delivery count");
+    }
+
+    @Test
+    void withOrderPerKeyRedrivenRecordsOfOneKeyComeOneAtATime() {
+        failed(6);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, QueueSettings.Backoff.OFF, true));
+
+        assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(0L, 1L);
+        fixture.acknowledge(queue, "m", 0, ACCEPT);
+        fixture.acknowledge(queue, "m", 1, RELEASE);
+        assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void theAcknowledgementsOfOtherRecordsArePassedOn() {
+        fixture.produce(5);
+        fixture.fail(GROUP, 2, 2);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 10);
+        List<Acknowledgement> others = new ArrayList<>();
+        var mixed = new Acknowledgement(1, 4, List.of(RELEASE, ACCEPT, REJECT, RELEASE));
+
+        fixture.onLane(() -> others.addAll(queue.acknowledge("m", List.of(mixed), _ -> {})));
+
+        assertThat(others)
+                .containsExactly(
+                        Acknowledgement.of(1, 1, RELEASE), new Acknowledgement(3, 4, List.of(REJECT, RELEASE)));
+        assertThat(queue.waiting()).isZero();
+    }
+
+    @Test
+    void anAcceptIsConfirmedOnlyOnceTheLedgerHasIt() {
+        failed(1);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 1);
+        fixture.faults = () -> Fault.LOSE_REQUEST;
+
+        List<Errors> response = fixture.acknowledge(queue, "m", 0, ACCEPT);
+        fixture.lanes.advance(3_000);
+
+        assertThat(response).isEmpty();
+        fixture.faults = () -> Fault.NONE;
+        fixture.lanes.advance(1_000);
+        assertThat(response).containsExactly(Errors.NONE);
+    }
+
+    @Test
+    void aReplacedLeaderCannotConfirmWhatItsSuccessorDelivers() {
+        failed(1);
+        redrive();
+        RedriveQueue replaced = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(replaced, "a", 1);
+        RedriveQueue successor = fixture.lead(GROUP, 1, PLAIN);
+
+        List<Errors> response = fixture.acknowledge(replaced, "a", 0, ACCEPT);
+
+        assertThat(response).containsExactly(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(fixture.fetch(successor, "b", 1)).hasSize(1);
+    }
+
+    @Test
+    void theLedgerForgetsWhatHasLeftTheDeadLetterTopicAndDeletedTopics() {
+        failed(2_100);
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(1_000, QueueSettings.Backoff.OFF, false));
+        redrive();
+        while (queue.waiting() > 0) {
+            List<Record> records = fixture.fetch(queue, "m", 500);
+            var all = Acknowledgement.of(
+                    records.getFirst().offset(), records.getLast().offset(), ACCEPT);
+            fixture.onLane(() -> queue.acknowledge("m", List.of(all), _ -> {}));
+        }
+        fixture.topics.deleteBefore(DEAD, 2_100);
+        fixture.fail(GROUP, 0, 0);
+
+        redrive();
+
+        assertThat(fixture.ledger.withoutTopics(_ -> false)).isEmpty();
+        assertThat(fixture.ledger.withoutTopics(DEAD.topicId()::equals)).hasSize(1);
+    }
+
+    @Test
+    void underFaultsNoRecordIsLostAndNoConfirmedAcceptIsDeliveredAgain() {
+        for (int seed = 0; seed < 100; seed++) runWithFaults(seed);
+    }
+
+    private static void runWithFaults(int seed) {
+        Random random = new Random(seed);
+        RedriveFixture cluster = new RedriveFixture();
+        cluster.produce(30);
+        cluster.fail(GROUP, 0, 29);
+        cluster.redrive(GROUP, RedriveFilter.ALL, false);
+        cluster.faults = () ->
+                random.nextInt(6) > 0 ? Fault.NONE : random.nextBoolean() ? Fault.LOSE_REQUEST : Fault.LOSE_RESPONSE;
+        QueueSettings settings = RedriveFixture.settings(8, QueueSettings.Backoff.OFF, random.nextBoolean());
+        List<RedriveQueue> leaders = new ArrayList<>(List.of(cluster.lead(GROUP, 0, settings)));
+        Map<Long, List<Errors>> accepts = new HashMap<>();
+        Set<Long> done = new HashSet<>();
+        for (int round = 0; round < 300; round++) {
+            if (round < 100 && random.nextInt(15) == 0) {
+                cluster.onLane(leaders.getLast()::close);
+                leaders.add(cluster.lead(GROUP, leaders.size(), settings));
+            }
+            for (long offset : offsets(cluster.fetch(leaders.getLast(), "m", 1 + random.nextInt(3)))) {
+                assertThat(accepts.getOrDefault(offset, List.of()))
+                        .as("seed %d, offset %d", seed, offset)
+                        .doesNotContain(Errors.NONE);
+                byte type = (byte) random.nextInt(4);
+                if (type == Acknowledgement.GAP) continue; // The consumer lets the lock expire.
+                List<Errors> response = cluster.acknowledge(leaders.getLast(), "m", offset, type);
+                if (type == ACCEPT) accepts.put(offset, response);
+            }
+            cluster.lanes.advance(random.nextInt(300));
+        }
+        done.addAll(accepts.keySet());
+        cluster.topics.records(DEAD).stream()
+                .skip(30)
+                .forEach(letter -> done.add(DeadLetter.of(letter).orElseThrow().offset()));
+        assertThat(done).as("seed %d", seed).hasSize(30);
+        assertThat(leaders.getLast().waiting()).as("seed %d", seed).isZero();
+    }
+
+    private void failed(int count) {
+        fixture.produce(count);
+        fixture.fail(GROUP, 0, count - 1);
+    }
+
+    private RedriveCounts redrive() {
+        return fixture.redrive(GROUP, RedriveFilter.ALL, false);
+    }
+
+    private static List<Long> offsets(List<Record> records) {
+        return records.stream().map(Record::offset).toList();
+    }
+}

@@ -1,0 +1,90 @@
+package io.chronik.server.api.configs;
+
+import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.server.authorization.Caller;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
+
+/// The user who last changed a group's dead-letter settings. A node copies records as itself, from topics that the
+/// group may subscribe to only later, so each copy is checked against this user's ACLs (ADR 0095).
+///
+/// The owner is stored as a setting of the group: `PROTOCOL ADDRESS PRINCIPAL`. The node writes it, and replaces any
+/// value that a client sends. A cluster without ACLs has no owners.
+public final class DeadLetterOwner {
+    public static final String SETTING = "chronik.share.dead.letter.owner";
+
+    private static final Set<String> OWNED =
+            Set.of(DeadLetter.TOPIC_SETTING, "errors.deadletterqueue.copy.record.enable", SETTING);
+
+    private DeadLetterOwner() {}
+
+    /// Adds the owner to the group resources of `request` that change dead-letter settings.
+    static void stamp(ApiMessage request, Caller caller, ClusterImage image) {
+        if (MetadataVersions.finalized(image) < MetadataVersions.QUEUES) return;
+        boolean hasOwner = !image.security().acls().isEmpty()
+                && caller.principal().getPrincipalType().equals(KafkaPrincipal.USER_TYPE);
+        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + caller.principal();
+        if (request instanceof IncrementalAlterConfigsRequestData incremental) {
+            for (var resource : incremental.resources()) {
+                var configs = resource.configs();
+                if (!isGroup(resource.resourceType()) || configs.stream().noneMatch(one -> OWNED.contains(one.name())))
+                    continue;
+                boolean removesTopic = configs.stream()
+                        .anyMatch(one -> one.name().equals(DeadLetter.TOPIC_SETTING)
+                                && one.configOperation() == OpType.DELETE.id());
+                boolean sets = hasOwner && !removesTopic;
+                configs.removeIf(one -> one.name().equals(SETTING));
+                configs.add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                        .setName(SETTING)
+                        .setConfigOperation((sets ? OpType.SET : OpType.DELETE).id())
+                        .setValue(sets ? owner : null));
+            }
+        } else if (request instanceof AlterConfigsRequestData replacing) {
+            for (var resource : replacing.resources()) {
+                if (!isGroup(resource.resourceType())) continue;
+                var configs = resource.configs();
+                configs.removeIf(one -> one.name().equals(SETTING));
+                if (hasOwner && configs.stream().anyMatch(one -> OWNED.contains(one.name())))
+                    configs.add(new AlterConfigsRequestData.AlterableConfig()
+                            .setName(SETTING)
+                            .setValue(owner));
+            }
+        }
+    }
+
+    private static boolean isGroup(byte resourceType) {
+        return resourceType == ConfigResource.Type.GROUP.id();
+    }
+
+    public static Optional<Caller> of(ClusterImage image, String groupId) {
+        return Optional.ofNullable(image.configOf(new ConfigResource(ConfigResource.Type.GROUP, groupId))
+                        .get(SETTING))
+                .map(DeadLetterOwner::parse);
+    }
+
+    /// A value that cannot be read names a user without permissions.
+    private static Caller parse(String value) {
+        String[] parts = value.split(" ", 3);
+        try {
+            return new Caller(
+                    SecurityUtils.parseKafkaPrincipal(parts[2]),
+                    InetAddress.ofLiteral(parts[1].replaceFirst("%.*", "")),
+                    SecurityProtocol.valueOf(parts[0]),
+                    "",
+                    "DeadLetter");
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            return Caller.ofHttp(new KafkaPrincipal("Unknown", "owner"), InetAddress.getLoopbackAddress());
+        }
+    }
+}
