@@ -43,13 +43,13 @@ final class Inspection {
     }
 
     boolean isDone() {
-        return table.firstUninspected() == null;
+        return table.firstUninspected() == null && !lifecycle.awaitsUnknownKey();
     }
 
     /// Where the log must be read next, or `Long.MAX_VALUE`.
     long nextOffset() {
         Run first = table.firstUninspected();
-        return first == null ? Long.MAX_VALUE : first.firstOffset();
+        return first == null || lifecycle.awaitsUnknownKey() ? Long.MAX_VALUE : first.firstOffset();
     }
 
     void inspect(LogRead read, RecordScan scan, long nowMs) {
@@ -84,9 +84,9 @@ final class Inspection {
         for (Run run = table.firstUninspected();
                 run != null && run.firstOffset() < endOffset;
                 run = table.firstUninspected()) {
-            Run missing = table.remove(run, run.firstOffset(), endOffset - 1);
+            Run missing = table.remove(run, run.firstOffset(), endOffset - 1).withInspected(true);
             if (missing.isAvailable()) lifecycle.finish(missing);
-            else table.add(missing.withInspected(true));
+            else table.add(missing);
         }
     }
 }

@@ -9,6 +9,9 @@ import io.chronik.queues.partition.stored.DelayRule;
 
 /// Takes in the records beyond the window's end: into a run, into the due index, or into the backlog of their key.
 final class Intake {
+    /// Each record may need a stored range of its own, and all ranges must fit into one snapshot.
+    private static final long MAX_EXCESS_RECORDS = 10_000;
+
     private final Window window;
     private final Lifecycle lifecycle;
     private final DueIndex dueIndex;
@@ -55,7 +58,7 @@ final class Intake {
         } else {
             long wantedOffset = firstOffset + Math.min(wanted, room) - 1;
             batchEndOffset = read.lastAdjacent(firstOffset, wantedOffset) + 1;
-            long lastOffset = wholeBatches ? batchEndOffset - 1 : Math.min(wantedOffset, batchEndOffset - 1);
+            long lastOffset = Math.min(wantedOffset + (wholeBatches ? MAX_EXCESS_RECORDS : 0), batchEndOffset - 1);
             lifecycle.makeAvailable(Run.ready(firstOffset, lastOffset));
             window.extendTo(lastOffset + 1);
         }

@@ -32,6 +32,9 @@ final class Lifecycle {
     private final Queue<PendingLetters> pendingLetters = new ArrayDeque<>();
     private QueueSettings settings;
 
+    /// The ticket of the last record that was finished without its key being known.
+    private long unknownKeyTicket;
+
     private record FinishedKey(long ticket, long keyHash, long offset) {}
 
     private record PendingLetters(long ticket, DeadLetterRange range) {}
@@ -57,6 +60,7 @@ final class Lifecycle {
 
     /// Ends or shortens the waits that the new settings no longer call for.
     void configure(QueueSettings changed, long nowMs) {
+        if (changed.keyOrder() && !settings.keyOrder() && !journal.isIdle()) awaitUnknownKey();
         settings = changed;
         if (!settings.deadLetters()) pendingLetters.clear();
         for (Run run : table.removeAll(0, Long.MAX_VALUE)) {
@@ -149,7 +153,13 @@ final class Lifecycle {
 
     void finish(Run run) {
         journal.noteFinished(run);
+        if (settings.keyOrder() && !run.inspected() && !run.hasKey()) awaitUnknownKey();
         if (run.hasKey()) finishedKeys.add(new FinishedKey(journal.ticket(), run.keyHash(), run.firstOffset()));
+    }
+
+    /// Whether a failover could bring back a finished record whose key is not known. Any record might overtake it.
+    boolean awaitsUnknownKey() {
+        return !journal.isDurable(unknownKeyTicket);
     }
 
     /// Frees the keys of the records whose end has been stored.
@@ -164,6 +174,11 @@ final class Lifecycle {
                 makeAvailable(next);
             }
         }
+    }
+
+    private void awaitUnknownKey() {
+        unknownKeyTicket = journal.ticket();
+        journal.requestWrite();
     }
 
     private void archive(Run run, Cause cause, long ticket) {

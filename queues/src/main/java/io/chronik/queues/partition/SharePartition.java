@@ -258,9 +258,9 @@ public final class SharePartition {
 
     /// No record that has been read and is delayed, or may be, lies below it. `Long.MAX_VALUE` if there is none.
     public long firstDelayedOffset() {
-        long first = Math.min(dueIndex.firstOffset(), Math.min(keys.firstOffset(), inspection.nextOffset()));
+        long first = Math.min(dueIndex.firstOffset(), keys.firstOffset());
         for (Run run : table.all()) {
-            if (run.state() == State.DELAYED) return Math.min(first, run.firstOffset());
+            if (run.state() == State.DELAYED || !run.inspected()) return Math.min(first, run.firstOffset());
         }
         return first;
     }

@@ -27,6 +27,14 @@ class AcquisitionTest {
     }
 
     @Test
+    void aHugeBatchIsAcquiredInParts() {
+        queue.log.appendBatches(30_000);
+
+        assertThat(queue.fetch()).isEqualTo("0-10499x1");
+        assertThat(queue.fetch()).isEmpty();
+    }
+
+    @Test
     void recordLimitAcquiresNoMoreThanAskedAndSendsWholeBatches() {
         queue.log.appendBatches(10, 10, 10);
         Acquisition first = new Acquisition("a", 15, 5, true);

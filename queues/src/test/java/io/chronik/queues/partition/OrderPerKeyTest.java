@@ -70,6 +70,22 @@ class OrderPerKeyTest {
     }
 
     @Test
+    void aDeadLetterThatANewLeaderFinishesBeforeItKnowsTheKeyIsNotOvertaken() {
+        queue.configure(tuning -> tuning.deadLetters = true);
+        queue.log.append(keyed("x"), keyed("x"));
+        queue.fetch();
+        queue.acknowledge(0, 0, REJECT);
+        queue.failOver();
+        queue.restore();
+
+        queue.partition.onDeadLettered(0, 0, queue.nowMs);
+
+        assertThat(queue.fetch()).isEmpty();
+        queue.flush();
+        assertThat(queue.fetch()).isEqualTo("1x1");
+    }
+
+    @Test
     void aDelayedRecordHoldsBackItsKeyButNotTheWindow() {
         queue.configure(tuning -> {
             tuning.delay = true;

@@ -228,7 +228,8 @@ class SharePartitionModelTest {
                     }
                     case 1 -> {
                         tuning.keyOrder = !tuning.keyOrder;
-                        model.checksOrder = false;
+                        // Records that are in the due index join their key only when they are due.
+                        model.checksOrder &= !tuning.delay && model.checksDueTimes;
                     }
                     case 2 -> {
                         tuning.backoff = random.nextBoolean() ? Backoff.OFF : new Backoff(500, 20_000);
