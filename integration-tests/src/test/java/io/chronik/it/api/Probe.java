@@ -31,6 +31,7 @@ record Probe(ApiKeys key, Case success, Case refusal) {
         all.addAll(GroupProbes.all());
         all.addAll(ShareGroupProbes.all());
         all.addAll(ShareStateProbes.all());
+        all.addAll(ShareRecordProbes.all());
         all.addAll(ClassicMemberProbes.all());
         all.addAll(TransactionProbes.all());
         all.addAll(ClusterProbes.all());

@@ -50,6 +50,7 @@ final class AuthorizationMatrix implements AutoCloseable {
                         ClusterSamples.all(),
                         GroupSamples.last(),
                         ShareGroupSamples.all(),
+                        ShareRecordSamples.all(),
                         TopicSamples.last())
                 .flatMap(samples -> samples)
                 .toList();

@@ -10,6 +10,7 @@ final class Conversation {
 
     int sessionId;
     int sessionEpoch;
+    int shareSessionEpoch;
 
     long producerId = -1;
     short producerEpoch = -1;

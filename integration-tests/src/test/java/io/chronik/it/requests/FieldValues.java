@@ -86,6 +86,8 @@ final class FieldValues {
             case "forgotten_topics_data", "states_filter", "types_filter", "resource_types" -> dice.below(5) / 4;
             case "partitions", "partition_indexes", "partition_data" ->
                 1 + dice.below(Math.min(MOST, cluster.partitions(topic)));
+            case "acknowledgement_batches" -> new ShareRecordValues(dice, conversation).batchCount();
+            case "acknowledge_types" -> 1;
             case "broker_ids", "resources", "members", "listeners", "replicas" -> 1;
             case "configuration_keys" -> nullable && dice.below(2) == 0 ? -1 : dice.below(3);
             case "configs" -> key == ApiKeys.CREATE_TOPICS ? dice.below(3) : 1 + dice.below(2);
@@ -211,6 +213,7 @@ final class FieldValues {
     }
 
     private String member(String struct) {
+        if (ShareRecordValues.isFor(key)) return new ShareRecordValues(dice, conversation).member();
         if (struct.equals("assignments") && !conversation.members.isEmpty()) {
             return conversation.members.get(nextMember++ % conversation.members.size());
         }
@@ -252,6 +255,11 @@ final class FieldValues {
             case "config_operation" -> dice.number(0, 0, 0, 1, 2, 3);
             case "max_version_level", "upgrade_type", "endpoint_type" -> 1;
             case "key_type", "election_type", "isolation_level", "leader_epoch" -> dice.below(8) / 7;
+            case "share_session_epoch" -> new ShareRecordValues(dice, conversation).sessionEpoch();
+            case "max_records", "batch_size" -> dice.number(1, 3, 500);
+            case "share_acquire_mode" -> dice.below(2);
+            case "acknowledge_types" -> dice.below(5);
+            case "first_offset", "last_offset" -> dice.below(3) + (field.equals("last_offset") ? 2 : 0);
             case "response_partition_limit" -> 1 + dice.below(100);
             default -> -1; // The epochs and ids that a client does not know.
         };

@@ -42,6 +42,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
             "acls",
             "configs",
             "share-groups",
+            "share-records",
             "broker-configs");
 
     private static final Pattern SCENARIO = Pattern.compile("## (.*?)(?: \\((SASL)?,? ?(\\d+-\\d+)?\\))?");

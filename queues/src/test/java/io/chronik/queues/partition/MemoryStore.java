@@ -9,13 +9,19 @@ import org.apache.kafka.coordinator.share.PersisterStateBatchCombiner;
 import org.apache.kafka.server.share.persister.PersisterStateBatch;
 
 /// Merges writes with the share coordinator's own code, and passes the extension through its encoding.
-final class MemoryStore {
+public final class MemoryStore {
     long startOffset;
     int deliveryCompleteCount;
     StateExtension extension = StateExtension.NONE;
     private List<PersisterStateBatch> batches = List.of();
 
-    void apply(StateWrite write) {
+    public static MemoryStore startingAt(long startOffset) {
+        MemoryStore store = new MemoryStore();
+        store.startOffset = startOffset;
+        return store;
+    }
+
+    public void apply(StateWrite write) {
         startOffset = Math.max(startOffset, write.startOffset());
         deliveryCompleteCount = write.deliveryCompleteCount();
         List<PersisterStateBatch> added = write.ranges().stream()
@@ -26,7 +32,7 @@ final class MemoryStore {
             extension = extension.merge(StateExtension.decode(write.extension().encode()));
     }
 
-    StoredState state() {
+    public StoredState state() {
         List<StoredRange> ranges = batches.stream()
                 .map(b -> new StoredRange(b.firstOffset(), b.lastOffset(), b.deliveryState(), b.deliveryCount()))
                 .toList();

@@ -6,6 +6,7 @@ import io.chronik.groups.share.ShareAuthorization;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.authorization.core.ShareFetchAuthorization;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.transactions.api.TransactionAuthorization;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ final class AllApis {
                         OffsetAuthorization.all(),
                         ShareAuthorization.all(),
                         ShareStateAuthorization.all(),
+                        Stream.of(ShareFetchAuthorization.fetch(), ShareFetchAuthorization.acknowledge()),
                         TransactionAuthorization.all(),
                         SecurityAuthorization.all())
                 .flatMap(entries -> entries)

@@ -27,8 +27,6 @@ class AuthorizationTableTest {
             ApiKeys.ALTER_REPLICA_LOG_DIRS,
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
             ApiKeys.PUSH_TELEMETRY,
-            ApiKeys.SHARE_FETCH,
-            ApiKeys.SHARE_ACKNOWLEDGE,
             ApiKeys.STREAMS_GROUP_HEARTBEAT,
             ApiKeys.STREAMS_GROUP_DESCRIBE,
             ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
@@ -57,8 +55,8 @@ class AuthorizationTableTest {
                 new TopicLookup(() -> ClusterImage.EMPTY, true),
                 new VirtualTime().lane());
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Apis.Builder(authorizer).add(ApiKeys.SHARE_FETCH, _ -> {}))
-                .withMessage("no authorization is defined for SHARE_FETCH");
+                .isThrownBy(() -> new Apis.Builder(authorizer).add(ApiKeys.ALTER_REPLICA_LOG_DIRS, _ -> {}))
+                .withMessage("no authorization is defined for ALTER_REPLICA_LOG_DIRS");
     }
 
     @Test

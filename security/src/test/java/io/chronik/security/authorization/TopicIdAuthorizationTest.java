@@ -176,6 +176,8 @@ class TopicIdAuthorizationTest {
         Set<String> onTheWire = new TreeSet<>();
         for (ApiAuthorization<?, ?> entry : AllApis.table().entries()) {
             ApiKeys api = entry.api();
+            // A share session authorizes its topics itself, which the tests of the queues module show.
+            if (api == ApiKeys.SHARE_FETCH || api == ApiKeys.SHARE_ACKNOWLEDGE) continue;
             for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
                 for (String field : uuidFields(api.messageType.requestSchemas()[version], "")) {
                     String name = api + " " + field.substring(1);

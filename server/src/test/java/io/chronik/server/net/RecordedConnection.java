@@ -42,7 +42,7 @@ public final class RecordedConnection implements ClientConnection {
 
     public void close() {
         closed = true;
-        closeEvents.forEach(Runnable::run);
+        List.copyOf(closeEvents).forEach(Runnable::run);
         closeEvents.clear();
     }
 

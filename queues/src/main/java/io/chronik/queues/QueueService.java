@@ -1,0 +1,83 @@
+package io.chronik.queues;
+
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.queues.api.ShareApis;
+import io.chronik.queues.deadletter.Outbox;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.runtime.QueueConfig;
+import io.chronik.queues.runtime.RuntimeContext;
+import io.chronik.queues.runtime.SharePartitions;
+import io.chronik.queues.session.ShareSessions;
+import io.chronik.queues.state.ShareSettings;
+import io.chronik.queues.state.StateStore;
+import io.chronik.server.api.records.LeaderHints;
+import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.TopicSettings;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.lane.Lanes;
+
+/// What serves share consumers on one node. The first request that needs it builds it.
+record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApis apis) implements AutoCloseable {
+    private static final long IDLE_MS = 300_000;
+
+    static QueueService start(
+            ClusterContext cluster, StateStore store, Outbox.Factory deadLetters, Redriven.Factory redrives) {
+        NodeConfig node = cluster.node().config();
+        Lanes lanes = cluster.node().lanes();
+        MemoryPool memory = cluster.memory().pool(MemoryKind.QUEUES);
+        SharePartitions partitions = SharePartitions.start(new RuntimeContext(
+                lanes::lane,
+                lanes.diskReaders(),
+                System::currentTimeMillis,
+                new PartitionLookup(cluster.metadata(), cluster.replicas()),
+                (image, groupId, topic) -> configOf(node, image, groupId, topic),
+                store,
+                deadLetters,
+                redrives,
+                memory,
+                IDLE_MS));
+        cluster.metadata().addListener(partitions);
+        int maxSessions = node.settings().number("group.share.max.share.sessions");
+        ShareSessions sessions = new ShareSessions(partitions, cluster.metadata()::image, maxSessions, memory);
+        ShareApis apis = new ShareApis(
+                sessions,
+                new LeaderHints(cluster.metadata()::image, cluster.clientAddresses()),
+                cluster.security().readAuthorizer(),
+                cluster.node().metrics().fetched(),
+                cluster.metadata()::image,
+                node.network().maxFetchBytes());
+        return new QueueService(partitions, sessions, apis);
+    }
+
+    private static QueueConfig configOf(NodeConfig node, ClusterImage image, String groupId, String topic) {
+        ShareSettings group = ShareSettings.of(image, node.nodeId(), node.settings(), groupId);
+        QueueSettings settings = new QueueSettings(
+                group.lockDurationMs(),
+                group.deliveryCountLimit(),
+                group.maxRecordLocks(),
+                group.windowCountsOffsets() ? QueueSettings.Window.OFFSETS : QueueSettings.Window.RECORDS,
+                group.renewEnabled(),
+                !group.deadLetterTopic().isEmpty(),
+                new QueueSettings.Backoff(group.backoffMs(), group.backoffMaxMs()),
+                group.delayEnabled() && !topic.isEmpty()
+                        ? new QueueSettings.Delay(true, group.delayHeader(), retentionMs(node, image, topic))
+                        : QueueSettings.Delay.OFF,
+                group.keyOrder(),
+                QueueSettings.Limits.DEFAULTS);
+        return new QueueConfig(settings, group.readCommitted(), group.offsetReset());
+    }
+
+    private static long retentionMs(NodeConfig node, ClusterImage image, String topic) {
+        var retention = TopicSettings.logSettings(image, topic, node).retention();
+        return retention.enabled() ? retention.ms() : -1;
+    }
+
+    @Override
+    public void close() {
+        partitions.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.chronik.queues.api;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
+import io.chronik.queues.runtime.PartitionId;
+import io.chronik.queues.session.ShareCall;
+import io.chronik.queues.session.ShareFetchTerms;
+import io.chronik.queues.session.ShareResult;
+import io.chronik.queues.session.ShareSessions;
+import io.chronik.server.api.records.FetchMeter;
+import io.chronik.server.api.records.LeaderHints;
+import io.chronik.server.fetch.FetchLimits;
+import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.net.ClientRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
+
+/// Handles ShareFetch and ShareAcknowledge requests. It checks what needs no state, and passes the rest to the member's
+/// session. Thread-safe.
+public final class ShareApis {
+    private static final int MAX_MEMBER_ID_CHARS = 36;
+    private static final byte BATCH_OPTIMIZED = 0;
+    private static final byte RECORD_LIMIT = 1;
+
+    private final ShareSessions sessions;
+    private final ShareResponder responder;
+    private final ReadAuthorizer authorizer;
+    private final Supplier<ClusterImage> image;
+    private final int maxFetchBytes;
+
+    /// `maxFetchBytes` is the node's `fetch.max.bytes`.
+    public ShareApis(
+            ShareSessions sessions,
+            LeaderHints leaders,
+            ReadAuthorizer authorizer,
+            FetchMeter meter,
+            Supplier<ClusterImage> image,
+            int maxFetchBytes) {
+        this.sessions = sessions;
+        this.responder = new ShareResponder(leaders, meter);
+        this.authorizer = authorizer;
+        this.image = image;
+        this.maxFetchBytes = maxFetchBytes;
+    }
+
+    public void fetch(ClientRequest request) {
+        ShareFetchRequestData data = (ShareFetchRequestData) request.body().data();
+        try {
+            check(data.groupId(), data.memberId());
+            checkFetch(data);
+        } catch (ApiException invalid) {
+            responder.toFetch(request, rejection(invalid));
+            return;
+        }
+        ShareCall call = new ShareCall(
+                request,
+                data.groupId(),
+                data.memberId(),
+                data.shareSessionEpoch(),
+                authorizer.of(request),
+                AcknowledgementReader.read(data),
+                result -> request.guarded(() -> responder.toFetch(request, result))
+                        .run());
+        sessions.fetch(call, termsOf(data));
+    }
+
+    public void acknowledge(ClientRequest request) {
+        ShareAcknowledgeRequestData data =
+                (ShareAcknowledgeRequestData) request.body().data();
+        try {
+            check(data.groupId(), data.memberId());
+        } catch (ApiException invalid) {
+            responder.toAcknowledge(request, rejection(invalid));
+            return;
+        }
+        sessions.acknowledge(new ShareCall(
+                request,
+                data.groupId(),
+                data.memberId(),
+                data.shareSessionEpoch(),
+                authorizer.of(request),
+                AcknowledgementReader.read(data),
+                result -> request.guarded(() -> responder.toAcknowledge(request, result))
+                        .run()));
+    }
+
+    private void check(@Nullable String groupId, @Nullable String memberId) {
+        FeatureUpdates.requireEnabled(image.get(), FeatureUpdates.SHARE_GROUPS, "A share group");
+        if (groupId == null) throw new InvalidRequestException("The group id is missing.");
+        if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_CHARS)
+            throw new InvalidRequestException("The member id must have 1 to " + MAX_MEMBER_ID_CHARS + " characters.");
+    }
+
+    private static void checkFetch(ShareFetchRequestData data) {
+        boolean fetches =
+                data.maxBytes() != 0 || data.minBytes() != 0 || data.maxRecords() != 0 || data.maxWaitMs() != 0;
+        if (data.isRenewAck() && fetches)
+            throw new InvalidRequestException(
+                    "With IsRenewAck, MaxBytes, MinBytes, MaxRecords and MaxWaitMs must be 0.");
+        if (data.shareAcquireMode() != BATCH_OPTIMIZED && data.shareAcquireMode() != RECORD_LIMIT)
+            throw new InvalidRequestException("Unknown share acquire mode " + data.shareAcquireMode() + ".");
+    }
+
+    private static ShareResult rejection(ApiException invalid) {
+        return new ShareResult.Rejected(new ApiError(Errors.forException(invalid), invalid.getMessage()));
+    }
+
+    private ShareFetchTerms termsOf(ShareFetchRequestData data) {
+        List<PartitionId> added = new ArrayList<>();
+        for (var topic : data.topics())
+            for (var partition : topic.partitions())
+                added.add(new PartitionId(topic.topicId(), partition.partitionIndex()));
+        List<PartitionId> forgotten = new ArrayList<>(0);
+        if (data.shareSessionEpoch() != 0) {
+            for (var topic : data.forgottenTopicsData())
+                for (int partition : topic.partitions()) forgotten.add(new PartitionId(topic.topicId(), partition));
+        }
+        FetchLimits limits = FetchLimits.of(data.maxWaitMs(), data.minBytes(), data.maxBytes(), maxFetchBytes);
+        return new ShareFetchTerms(
+                added,
+                forgotten,
+                limits.maxWaitMs(),
+                limits.minBytes(),
+                limits.maxBytes(),
+                data.maxRecords(),
+                data.batchSize(),
+                data.shareAcquireMode() == RECORD_LIMIT,
+                data.isRenewAck());
+    }
+}

@@ -1,0 +1,248 @@
+package io.chronik.queues.runtime;
+
+import io.chronik.base.MemoryPool;
+import io.chronik.queues.deadletter.Outbox;
+import io.chronik.queues.partition.AcknowledgeResult;
+import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.queues.partition.DeadLetterRange;
+import io.chronik.queues.partition.SharePartition;
+import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.runtime.PartitionStatus.Obstacle;
+import io.chronik.queues.state.StateStore;
+import io.chronik.replication.PartitionView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
+
+/// A share partition whose state is loaded. It passes each event to the state machine, and then does what the machine
+/// asks for: it writes state, hands over dead letters and sets a timer. It runs on the share partition's lane.
+final class ActivePartition {
+    /// Deadlines are in wall-clock time, which can jump. So no timer is longer than this.
+    private static final long MAX_TIMER_MS = 5_000;
+
+    interface Owner {
+        /// Something has happened that may allow a delivery. Called from an event of the share partition's own.
+        void onChange();
+
+        void close(ApiError reason);
+    }
+
+    private final Leadership leadership;
+    private final Owner owner;
+    private final SharePartition partition;
+    private final StateWriter writer;
+    private final RecordFeed feed;
+    private final Redriven redriven;
+    private final Alarm alarm;
+    private final boolean hadStartOffset;
+
+    private QueueConfig config;
+    private PartitionView view;
+    private long nowMs;
+    private @Nullable Outbox outbox;
+    private long countedBytes;
+
+    ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, Owner owner) {
+        this.leadership = leadership;
+        this.owner = owner;
+        this.config = leadership.config().get();
+        this.view = leadership.replica().view();
+        this.nowMs = leadership.wallClockMs();
+        long jitterSeed = 31L * leadership.groupId().hashCode()
+                + leadership.replica().id().partition();
+        this.partition = SharePartition.load(read.state(), initialOffset, config.settings(), jitterSeed, nowMs);
+        this.writer = new StateWriter(leadership, read.stateEpoch(), partition, owner);
+        this.feed = new RecordFeed(leadership, partition, owner::onChange);
+        this.redriven = leadership
+                .context()
+                .redrives()
+                .open(
+                        leadership.groupId(),
+                        leadership.replica().id(),
+                        leadership.leaderEpoch(),
+                        config.settings(),
+                        leadership.lane(),
+                        owner::onChange);
+        this.alarm = new Alarm(leadership.lane(), owner::onChange);
+        this.hadStartOffset = read.state().startOffset() != StoredState.NO_START_OFFSET;
+    }
+
+    /// Brings the state machine up to date with the log, the settings and the time. Every event begins with this.
+    void catchUp(PartitionView current) {
+        view = current;
+        nowMs = leadership.wallClockMs();
+        QueueConfig latest = leadership.config().get();
+        if (!latest.equals(config)) configure(latest);
+        partition.setMemoryAvailable(leadership.context().memory().fits(1));
+        partition.onLogStart(view.log().startOffset(), nowMs);
+        partition.advance(nowMs);
+    }
+
+    private void configure(QueueConfig latest) {
+        config = latest;
+        feed.clear();
+        if (!config.settings().deadLetters()) closeOutbox();
+        partition.configure(config.settings(), nowMs);
+        redriven.configure(config.settings());
+    }
+
+    /// Whether the next leader would start where this one has.
+    boolean hasDurableStart() {
+        return hadStartOffset || writer.hasWritten();
+    }
+
+    /// Whether it is worth waking a fetch now. An acquisition that was cut short causes an event of its own.
+    boolean mayDeliver() {
+        return redriven.isReady() || (!feed.isBusy() && canAcquire());
+    }
+
+    private boolean canAcquire() {
+        return partition.canAcquire(config.endOffset(view), nowMs);
+    }
+
+    int availableBytes(Claim claim, int minBytes) {
+        if (redriven.isReady()) return minBytes;
+        return canAcquire() ? feed.availableBytes(claim, minBytes, view, config, nowMs) : 0;
+    }
+
+    Delivery acquire(Claim claim) {
+        Redriven.Delivery returned =
+                redriven.acquire(claim.memberId(), claim.maxRecords(), claim.maxBytes(), claim.atLeastOneBatch());
+        if (returned != null) return new Delivery.Acquired(returned.records(), returned.acquired());
+        return canAcquire() ? feed.acquire(claim, view, config, nowMs) : Delivery.NOTHING;
+    }
+
+    /// Calls `onDone` when the acknowledgements are durable or have failed, which can be before this returns.
+    void acknowledge(String memberId, List<Acknowledgement> batches, Consumer<ApiError> onDone) {
+        if (!redriven.isActive()) {
+            acknowledgeOwn(memberId, batches, onDone);
+            return;
+        }
+        Consumer<ApiError> both = new BothParts(onDone);
+        List<Acknowledgement> own =
+                redriven.acknowledge(memberId, batches, error -> both.accept(new ApiError(error, null)));
+        // Such an offset is usually ignored. Now it may be a redriven record that the member no longer holds.
+        boolean belowStart = !own.isEmpty() && own.getFirst().firstOffset() < partition.startOffset();
+        if (belowStart) both.accept(new ApiError(Errors.INVALID_RECORD_STATE, null));
+        else acknowledgeOwn(memberId, own, both);
+    }
+
+    private void acknowledgeOwn(String memberId, List<Acknowledgement> batches, Consumer<ApiError> onDone) {
+        switch (partition.acknowledge(memberId, batches, nowMs)) {
+            case AcknowledgeResult.Rejected(Errors error, String message) ->
+                onDone.accept(new ApiError(error, message));
+            case AcknowledgeResult.Applied(long ticket) -> {
+                if (ticket == 0) onDone.accept(ApiError.NONE);
+                else writer.await(ticket, onDone);
+            }
+        }
+    }
+
+    /// Passes on the first error of two results, when both are there.
+    private static final class BothParts implements Consumer<ApiError> {
+        private final Consumer<ApiError> onDone;
+        private @Nullable ApiError first;
+
+        BothParts(Consumer<ApiError> onDone) {
+            this.onDone = onDone;
+        }
+
+        @Override
+        public void accept(ApiError result) {
+            if (first == null) first = result;
+            else onDone.accept(first.isFailure() ? first : result);
+        }
+    }
+
+    void release(String memberId, boolean usesAttempt) {
+        var _ = partition.releaseMember(memberId, usesAttempt, nowMs);
+        redriven.release(memberId, usesAttempt);
+    }
+
+    void readInBackground() {
+        feed.readInBackground(view, config, nowMs);
+    }
+
+    /// Does what the state machine asks for. Every event ends with this.
+    void settle() {
+        writer.flush();
+        for (DeadLetterRange range : partition.takeDeadLetters()) outbox().add(range);
+        long deadlineMs = partition.nextDeadlineMs();
+        if (deadlineMs != Long.MAX_VALUE) alarm.ringWithin(Math.clamp(deadlineMs - nowMs, 1, MAX_TIMER_MS));
+        count(partition.heapBytes() + feed.heapBytes());
+    }
+
+    private Outbox outbox() {
+        if (outbox == null) {
+            outbox = leadership
+                    .context()
+                    .deadLetters()
+                    .open(leadership.groupId(), leadership.replica().id(), leadership.lane(), this::onCopied);
+        }
+        return outbox;
+    }
+
+    private void onCopied(long firstOffset, long lastOffset) {
+        partition.onDeadLettered(firstOffset, lastOffset, leadership.wallClockMs());
+        owner.onChange();
+    }
+
+    private void closeOutbox() {
+        if (outbox != null) outbox.close();
+        outbox = null;
+    }
+
+    private void count(long bytes) {
+        MemoryPool memory = leadership.context().memory();
+        memory.add(bytes - countedBytes);
+        countedBytes = bytes;
+    }
+
+    /// Looks for delayed records, although no consumer may be fetching.
+    void scan() {
+        feed.wantScan();
+        readInBackground();
+    }
+
+    PartitionStatus status() {
+        long endOffset = config.endOffset(view);
+        Optional<Obstacle> obstacle = writer.failure()
+                .map(reason -> new Obstacle(Obstacle.Kind.STATE_WRITES, reason))
+                .or(() -> feed.failure().map(reason -> new Obstacle(Obstacle.Kind.LOG_READS, reason)))
+                .or(() -> Optional.ofNullable(outbox)
+                        .flatMap(Outbox::stall)
+                        .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)));
+        return new PartitionStatus(
+                leadership.groupId(),
+                leadership.replica().id(),
+                endOffset,
+                config,
+                partition.status(endOffset),
+                redriven.waiting(),
+                obstacle);
+    }
+
+    /// Whether unloading would interrupt nothing.
+    boolean isAtRest() {
+        var status = partition.status(config.endOffset(view));
+        return partition.isDurable() && status.inFlight() == 0 && status.archiving() == 0 && redriven.isAtRest();
+    }
+
+    void dropOldReads() {
+        feed.dropOldReads();
+    }
+
+    /// Nothing more is written. Acquisitions are not stored, so the records that members hold use up no attempt.
+    void close(ApiError reason) {
+        writer.close(reason);
+        alarm.cancel();
+        feed.clear();
+        redriven.close();
+        closeOutbox();
+        count(0);
+    }
+}

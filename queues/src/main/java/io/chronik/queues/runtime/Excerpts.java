@@ -1,0 +1,158 @@
+package io.chronik.queues.runtime;
+
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.server.api.ErrorMapping;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
+
+/// The parts of the log that a share partition has read last. It reads on the lane if the bytes are in memory or in
+/// the page cache, and otherwise on a disk reader. It runs on the share partition's lane.
+final class Excerpts {
+    /// The newest records, and a few places at which records are delivered again.
+    private static final int KEPT = 4;
+
+    /// An older slice may have left the page cache, and may keep a deleted file open.
+    private static final long FRESH_MS = 1_000;
+
+    private static final long RETRY_MS = 1_000;
+
+    private record Kept(LogExcerpt excerpt, long readMs) {}
+
+    private record Failure(long offset, ApiError error, long failedMs) {}
+
+    private final Leadership leadership;
+    private final Runnable onRead;
+    /// The one that was used last comes last.
+    private final List<Kept> kept = new ArrayList<>(KEPT + 1);
+
+    private boolean readsFromDisk;
+    /// Rises with [#clear], so that a read from before it is dropped.
+    private int generation;
+    private @Nullable Failure failure;
+
+    /// `onRead` runs in an event of its own when a read from the disk has ended.
+    Excerpts(Leadership leadership, Runnable onRead) {
+        this.leadership = leadership;
+        this.onRead = onRead;
+    }
+
+    /// An excerpt that covers the request's offset, or null if it is being read or [cannot be][#errorAt]. It stays open
+    /// until the next [#trim].
+    ///
+    /// @param wantedOffsets a kept excerpt with fewer offsets is replaced, if the log has more and that is cheap
+    @Nullable
+    LogExcerpt at(LogExcerpt.Request request, long wantedOffsets) {
+        LogExcerpt known = find(request);
+        if (known != null) {
+            long wantedEnd = Math.min(request.endOffset(), request.offset() + wantedOffsets);
+            if (known.read().endOffset() >= wantedEnd || known.read().readOffset() == request.offset()) return known;
+        }
+        if (errorAt(request.offset()) != null) return known;
+        if (request.needsDisk()) {
+            if (known == null) readFromDisk(request);
+            return known;
+        }
+        try {
+            return keep(LogExcerpt.read(request, false));
+        } catch (LogDamaged | LogFailure | OffsetOutOfRange thrown) {
+            onFailed(request, thrown);
+            return known;
+        }
+    }
+
+    /// Why a read at `offset` has just failed, if it has.
+    @Nullable
+    ApiError errorAt(long offset) {
+        if (failure == null || failure.offset != offset) return null;
+        return nowMs() - failure.failedMs < RETRY_MS ? failure.error : null;
+    }
+
+    /// Why a read that is still needed has failed.
+    Optional<String> failure(long startOffset) {
+        if (failure == null || failure.offset < startOffset) return Optional.empty();
+        return Optional.of("The log cannot be read at offset " + failure.offset + ": " + failure.error.message() + ".");
+    }
+
+    /// Closes the excerpts that are old or too many.
+    void trim() {
+        long nowMs = nowMs();
+        for (int i = 0; i < kept.size(); ) {
+            if (kept.size() > KEPT || nowMs - kept.get(i).readMs > FRESH_MS)
+                kept.remove(i).excerpt.close();
+            else i++;
+        }
+    }
+
+    void clear() {
+        generation++;
+        kept.forEach(each -> each.excerpt.close());
+        kept.clear();
+    }
+
+    long heapBytes() {
+        long bytes = 0;
+        for (Kept each : kept) bytes += each.excerpt.heapBytes();
+        return bytes;
+    }
+
+    private @Nullable LogExcerpt find(LogExcerpt.Request request) {
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            LogExcerpt excerpt = kept.get(i).excerpt;
+            if (!excerpt.read().covers(request.offset())) continue;
+            if (request.withRecords() && !excerpt.hasRecords()) continue;
+            if (excerpt.hasLeftMemory(request.log(), request.offset())) continue;
+            kept.add(kept.remove(i));
+            return excerpt;
+        }
+        return null;
+    }
+
+    /// One read at a time. Whoever wanted another offset asks again after it.
+    private void readFromDisk(LogExcerpt.Request request) {
+        if (readsFromDisk) return;
+        readsFromDisk = true;
+        int askedIn = generation;
+        leadership.context().diskReaders().execute(() -> {
+            Runnable result = load(request, askedIn);
+            leadership.lane().execute(() -> {
+                readsFromDisk = false;
+                result.run();
+                onRead.run();
+            });
+        });
+    }
+
+    /// Blocks. Returns what the lane must do with the result.
+    private Runnable load(LogExcerpt.Request request, int askedIn) {
+        try {
+            LogExcerpt excerpt = LogExcerpt.read(request, true);
+            return () -> {
+                if (askedIn == generation) keep(excerpt);
+                else excerpt.close();
+            };
+        } catch (RuntimeException thrown) {
+            return () -> onFailed(request, thrown);
+        }
+    }
+
+    private LogExcerpt keep(LogExcerpt excerpt) {
+        if (failure != null && excerpt.read().covers(failure.offset)) failure = null;
+        kept.add(new Kept(excerpt, nowMs()));
+        return excerpt;
+    }
+
+    /// Retention that overtakes a read is no error: the share partition moves on when it sees the new log start.
+    private void onFailed(LogExcerpt.Request request, RuntimeException thrown) {
+        if (thrown instanceof OffsetOutOfRange) return;
+        failure = new Failure(request.offset(), new ApiError(ErrorMapping.of(thrown), thrown.getMessage()), nowMs());
+    }
+
+    private long nowMs() {
+        return leadership.lane().nowMs();
+    }
+}

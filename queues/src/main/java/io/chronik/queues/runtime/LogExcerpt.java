@@ -1,0 +1,176 @@
+package io.chronik.queues.runtime;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.server.net.response.SliceLoader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Consecutive batches of a log. Small batches, and those whose records are needed, are copied to the heap. Of the
+/// others only the headers are read, and the excerpt keeps their slice open. Records are acquired and sent from the
+/// same excerpt, so retention and compaction cannot come in between.
+final class LogExcerpt implements AutoCloseable {
+    /// Below this size, reading the headers one by one costs more than copying the batches.
+    private static final int SMALL_BATCH_BYTES = 2 * 1024;
+
+    private static final int MAX_COPIED_BYTES = 256 * 1024;
+    private static final int MAX_HEADERS = 1024;
+    private static final int HEADERS_PER_BUFFER = 32;
+    private static final int HEAP_BYTES_PER_BATCH = 64;
+
+    /// This much must be cached beyond a read. Otherwise its pages may be read-ahead that is still in progress.
+    private static final int CACHED_BEYOND_BYTES = 2 << 20;
+
+    /// What to read.
+    ///
+    /// @param endOffset the first offset that the group may not see
+    /// @param maxBytes the first batch is read even if it is larger
+    record Request(LogView log, long offset, long endOffset, int maxBytes, boolean withRecords, boolean readCommitted) {
+        boolean needsDisk() {
+            return !log.isInMemory(offset) && !log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES);
+        }
+
+        /// Throws `OffsetOutOfRange`, [LogDamaged] or [LogFailure].
+        LogSlice slice() {
+            return log.read(offset, endOffset, withRecords ? Math.min(maxBytes, MAX_COPIED_BYTES) : maxBytes, true);
+        }
+
+        private List<AbortedTransaction> aborted(long toOffset) {
+            return readCommitted ? log.aborted(offset, toOffset) : List.of();
+        }
+    }
+
+    private final LogRead read;
+    /// Null if the batches are on the heap.
+    private final @Nullable LogSlice slice;
+
+    private final int copiedBytes;
+
+    private LogExcerpt(LogRead read, @Nullable LogSlice slice, int copiedBytes) {
+        this.read = read;
+        this.slice = slice;
+        this.copiedBytes = copiedBytes;
+    }
+
+    /// Throws like [Request#slice].
+    ///
+    /// @param load whether to bring the batches into the page cache, which blocks
+    static LogExcerpt read(Request request, boolean load) {
+        LogSlice slice = request.slice();
+        boolean keepsSlice = false;
+        try {
+            // Compaction can leave a range without any batch.
+            if (slice.sizeBytes() == 0)
+                return new LogExcerpt(new LogRead(request.offset, request.endOffset, List.of()), null, 0);
+            if (request.withRecords) return copied(request, slice.copy());
+            if (BatchHeader.sizeBytes(copy(slice, 0, BatchHeader.SIZE), 0) < SMALL_BATCH_BYTES)
+                return copied(request, copy(slice, 0, Math.min(slice.sizeBytes(), MAX_COPIED_BYTES)));
+            if (load) SliceLoader.load(slice, 0);
+            LogExcerpt excerpt = ofHeaders(request, slice);
+            keepsSlice = true;
+            return excerpt;
+        } catch (IOException failure) {
+            throw LogFailure.of("read at offset " + request.offset, failure);
+        } finally {
+            if (!keepsSlice) slice.close();
+        }
+    }
+
+    private static LogExcerpt copied(Request request, ByteBuffer bytes) {
+        LogRead read = LogRead.of(request.offset, bytes, List.of());
+        if (read.batches().isEmpty()) throw damaged(request);
+        List<AbortedTransaction> aborted = request.aborted(read.endOffset());
+        if (!aborted.isEmpty()) read = LogRead.of(request.offset, bytes, aborted);
+        return new LogExcerpt(read, null, bytes.capacity());
+    }
+
+    private static LogExcerpt ofHeaders(Request request, LogSlice slice) throws IOException {
+        ByteBuffer headers = ByteBuffer.allocate(HEADERS_PER_BUFFER * BatchHeader.SIZE);
+        int count = 0;
+        for (int position = 0; position < slice.sizeBytes() && count < MAX_HEADERS; count++) {
+            int at = count * BatchHeader.SIZE;
+            if (at == headers.capacity()) headers = ByteBuffer.allocate(2 * at).put(headers.clear());
+            if (slice.sizeBytes() - position < BatchHeader.SIZE) throw damaged(request);
+            slice.copyTo(position, headers.slice(at, BatchHeader.SIZE));
+            long sizeBytes = BatchHeader.sizeBytes(headers, at);
+            if (!BatchHeader.isPlausible(headers, at) || sizeBytes > slice.sizeBytes() - position)
+                throw damaged(request);
+            position += (int) sizeBytes;
+        }
+        long endOffset = BatchHeader.lastOffset(headers, (count - 1) * BatchHeader.SIZE) + 1;
+        LogRead.Builder read = new LogRead.Builder(request.offset, request.aborted(endOffset));
+        for (int i = 0; i < count; i++) {
+            var _ = read.add(headers, i * BatchHeader.SIZE);
+        }
+        return new LogExcerpt(read.build(), slice, headers.capacity());
+    }
+
+    private static LogDamaged damaged(Request request) {
+        return new LogDamaged("a batch at or after offset " + request.offset + " is damaged");
+    }
+
+    private static ByteBuffer copy(LogSlice slice, int position, int sizeBytes) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+        slice.copyTo(position, bytes);
+        return bytes.flip();
+    }
+
+    LogRead read() {
+        return read;
+    }
+
+    boolean hasRecords() {
+        return slice == null;
+    }
+
+    /// Whether its bytes were in the log's tail when it was read, but may have left the memory since.
+    boolean hasLeftMemory(LogView log, long offset) {
+        return slice != null && slice.isInMemory() && !log.isInMemory(offset);
+    }
+
+    long heapBytes() {
+        return copiedBytes + (long) read.batches().size() * HEAP_BYTES_PER_BATCH;
+    }
+
+    /// The batches from `offset` on that fit into `maxBytes`. Null if the first one does not, and is not required.
+    @Nullable
+    LogRead from(long offset, int maxBytes, boolean atLeastOne) {
+        List<LogRead.Batch> batches = read.batches();
+        int first = read.indexOf(offset);
+        if (first == batches.size()) return new LogRead(offset, read.endOffset(), List.of());
+        long limitPosition = (long) batches.get(first).position() + maxBytes;
+        int end = first;
+        for (int high = batches.size(); end < high; ) {
+            int middle = (end + high) >>> 1;
+            LogRead.Batch batch = batches.get(middle);
+            if (batch.position() + batch.sizeBytes() <= limitPosition) end = middle + 1;
+            else high = middle;
+        }
+        if (end == first && !atLeastOne) return null;
+        List<LogRead.Batch> fitting = batches.subList(first, Math.max(end, first + 1));
+        return new LogRead(offset, fitting.getLast().lastOffset() + 1, fitting);
+    }
+
+    /// `sizeBytes` from the start of `first` on. They must not be written to.
+    ByteBuffer bytes(LogRead.Batch first, int sizeBytes) throws IOException {
+        return slice == null ? first.bytes().slice(first.at(), sizeBytes) : copy(slice, first.position(), sizeBytes);
+    }
+
+    /// Like [#bytes], as a slice that the caller must close. Only without [#hasRecords].
+    LogSlice slice(LogRead.Batch first, int sizeBytes) {
+        return Objects.requireNonNull(slice).part(first.position(), sizeBytes, first.baseOffset());
+    }
+
+    @Override
+    public void close() {
+        if (slice != null) slice.close();
+    }
+}

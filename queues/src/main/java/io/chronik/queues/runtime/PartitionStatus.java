@@ -1,0 +1,29 @@
+package io.chronik.queues.runtime;
+
+import io.chronik.queues.partition.QueueStatus;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// A share partition at one moment, for operators.
+///
+/// @param endOffset the high watermark, or the last stable offset for a `read_committed` group
+/// @param redriven dead letters that were returned to the group and are not finished
+/// @param obstacle what keeps failing, outside the share partition itself
+public record PartitionStatus(
+        String groupId,
+        TopicIdPartition partition,
+        long endOffset,
+        QueueConfig config,
+        QueueStatus queue,
+        long redriven,
+        Optional<Obstacle> obstacle) {
+
+    /// @param reason the latest failure, as a sentence for the operator
+    public record Obstacle(Kind kind, String reason) {
+        public enum Kind {
+            STATE_WRITES,
+            LOG_READS,
+            DEAD_LETTERS
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.chronik.queues.runtime;
+
+import io.chronik.base.Lane;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView.TimestampAndOffset;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.queues.state.StateStore;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.api.ErrorMapping;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/// Reads the stored state of a share partition, until that succeeds or cannot succeed. If the state has no start
+/// offset yet, it applies `share.auto.offset.reset`. It runs on the share partition's lane.
+final class StateLoader {
+    private static final long RETRY_MS = 100;
+    private static final long CATCH_UP_POLL_MS = 10;
+    private static final String BY_DURATION = "by_duration:";
+
+    /// Called on the lane, in an event of its own.
+    interface Listener {
+        /// @param initialOffset applies only if the stored state has no start offset
+        void onLoaded(StateStore.Read read, long initialOffset);
+
+        /// The loader tries again.
+        void onLoadDelayed(ApiError error);
+
+        void onLoadFailed(ApiError error);
+    }
+
+    private final Leadership leadership;
+    private final RuntimeContext context;
+    private final Lane lane;
+    private final Listener listener;
+    private boolean cancelled;
+
+    StateLoader(Leadership leadership, Listener listener) {
+        this.leadership = leadership;
+        this.context = leadership.context();
+        this.lane = leadership.lane();
+        this.listener = listener;
+    }
+
+    void start() {
+        var _ = context.store()
+                .read(leadership.key(), leadership.leaderEpoch())
+                .whenComplete(
+                        (read, failure) -> onLane(failure == null ? () -> resolve(read) : () -> onFailed(failure)));
+    }
+
+    void cancel() {
+        cancelled = true;
+    }
+
+    private void onFailed(Throwable failure) {
+        ApiError error = StoreErrors.forClient(failure);
+        if (error.error() == Errors.COORDINATOR_NOT_AVAILABLE) {
+            after(RETRY_MS, this::start);
+            listener.onLoadDelayed(error);
+        } else {
+            listener.onLoadFailed(error);
+        }
+    }
+
+    /// A new leader's high watermark is too low until its followers have fetched, so only `earliest` needs no wait.
+    private void resolve(StateStore.Read read) {
+        PartitionView view = leadership.replica().view();
+        String reset = leadership.config().get().offsetReset().toLowerCase(Locale.ROOT);
+        if (read.state().startOffset() != StoredState.NO_START_OFFSET || reset.equals("earliest")) {
+            listener.onLoaded(read, view.log().startOffset());
+        } else if (!view.servesLatest()) {
+            after(CATCH_UP_POLL_MS, () -> resolve(read));
+            listener.onLoadDelayed(new ApiError(Errors.OFFSET_NOT_AVAILABLE, null));
+        } else if (reset.startsWith(BY_DURATION)) {
+            long sinceMs = timeBefore(context.clock().nowMs(), reset.substring(BY_DURATION.length()));
+            context.diskReaders().execute(() -> onLane(lookUp(read, view, sinceMs)));
+        } else {
+            listener.onLoaded(read, view.highWatermark());
+        }
+    }
+
+    /// A duration that is too long, or that an earlier release has stored unchecked, skips no record.
+    private static long timeBefore(long nowMs, String duration) {
+        try {
+            return nowMs - Math.clamp(Duration.parse(duration).toMillis(), 0, Math.max(0, nowMs));
+        } catch (DateTimeParseException | ArithmeticException unusable) {
+            return 0;
+        }
+    }
+
+    /// Blocks on the disk. Returns the event that reports the result.
+    private Runnable lookUp(StateStore.Read read, PartitionView view, long sinceMs) {
+        try {
+            long offset = view.log()
+                    .firstAtOrAfter(sinceMs, view.highWatermark())
+                    .map(TimestampAndOffset::offset)
+                    .orElse(view.highWatermark());
+            return () -> listener.onLoaded(read, offset);
+        } catch (LogDamaged | LogFailure failure) {
+            return () -> listener.onLoadFailed(new ApiError(ErrorMapping.of(failure), null));
+        }
+    }
+
+    private void onLane(Runnable event) {
+        lane.execute(() -> {
+            if (!cancelled) event.run();
+        });
+    }
+
+    private void after(long delayMs, Runnable event) {
+        var _ = lane.after(delayMs, () -> {
+            if (!cancelled) event.run();
+        });
+    }
+}

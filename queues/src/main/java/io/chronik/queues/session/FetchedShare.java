@@ -1,0 +1,86 @@
+package io.chronik.queues.session;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.queues.runtime.PartitionId;
+import io.chronik.queues.runtime.SharePartitionLeader;
+import io.chronik.queues.runtime.ShareShard;
+import io.chronik.server.fetch.ReadPermissions;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
+
+/// One partition of a [ShareSession]: its share partition or the reason why there is none, and what the client was last
+/// told about it.
+final class FetchedShare {
+    final PartitionId id;
+
+    private String topic = "";
+    /// Null while `error` is a failure.
+    private @Nullable SharePartitionLeader leader;
+
+    private ApiError error = ApiError.NONE;
+    private @Nullable Object permissionBasis;
+    /// Null before the first response.
+    private @Nullable Errors told;
+
+    FetchedShare(PartitionId id) {
+        this.id = id;
+    }
+
+    /// Prepares for a fetch. The topic is authorized again whenever the ACLs or the principal have changed.
+    void resolve(ShareCall call, ShareShard shard, ClusterImage image, boolean load) {
+        Object basis = call.permissions().basis();
+        if (leader != null && basis.equals(permissionBasis) && leader.closedBecause() == null) return;
+        leader = null;
+        permissionBasis = basis;
+        if (!isAccessible(image, call.permissions()) || !load) return;
+        switch (shard.open(call.groupId(), id)) {
+            case ShareShard.Opened.Leading leading -> leader = leading.leader();
+            case ShareShard.Opened.Rejected rejected -> error = rejected.error();
+        }
+    }
+
+    private boolean isAccessible(ClusterImage image, ReadPermissions permissions) {
+        TopicAccess access = TopicAccess.of(id, image, permissions);
+        topic = access.topic();
+        error = access.error() == Errors.NONE ? ApiError.NONE : new ApiError(access.error(), null);
+        return error.isSuccess();
+    }
+
+    /// Null if the partition has failed in this fetch.
+    @Nullable
+    SharePartitionLeader leader() {
+        return leader;
+    }
+
+    /// Fails the partition if its share partition has closed since the fetch began.
+    void checkClosed(ShareCall call, ClusterImage image) {
+        ApiError reason = leader == null ? null : leader.closedBecause();
+        if (reason != null) fail(isAccessible(image, call.permissions()) ? reason : error);
+    }
+
+    void fail(ApiError reason) {
+        leader = null;
+        error = reason;
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    ApiError error() {
+        return error;
+    }
+
+    /// Whether it has an error that the client has not just been told.
+    boolean hasNewError() {
+        return error.isFailure() && error.error() != told;
+    }
+
+    /// Records the present state as told. Returns whether a response must list the partition even without records.
+    boolean tell() {
+        boolean listed = error.isFailure() || told != Errors.NONE;
+        told = error.error();
+        return listed;
+    }
+}
