@@ -77,7 +77,7 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--quiet-minutes",
-            description = "How long cluster-quiet keeps a cluster busy (default: ${DEFAULT-VALUE}).")
+            description = "How long cluster-quiet and queue-soak last (default: ${DEFAULT-VALUE}).")
     private int quietMinutes = Cases.QUIET_MINUTES;
 
     @Option(names = "--work-dir", description = "Where the brokers write.")

@@ -30,6 +30,8 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
             "offsets.topic.replication.factor", "1",
             "transaction.state.log.replication.factor", "1",
             "transaction.state.log.min.isr", "1",
+            "share.coordinator.state.topic.replication.factor", "1",
+            "share.coordinator.state.topic.min.isr", "1",
             "group.initial.rebalance.delay.ms", "0");
 
     /// Three nodes have Kafka's own defaults.

@@ -39,7 +39,7 @@ public final class Cases {
         return all(QUIET_MINUTES);
     }
 
-    /// `quietMinutes` is how long a cluster has to stay quiet.
+    /// `quietMinutes` is how long the soaks last.
     public static List<Case> all(int quietMinutes) {
         List<Case> cases = new ArrayList<>();
         Applications.addTo(cases, BOTH, ALONE);
@@ -61,6 +61,7 @@ public final class Cases {
         TransactionLoads.addTo(cases, BOTH);
         SecuredLoads.addTo(cases, BOTH);
         QuotaLoads.addTo(cases, BOTH);
+        Queues.addTo(cases, BOTH, ALONE);
         cases.add(new Case.Load("consume-2gib", BOTH, Loads.consume()));
         cases.add(Case.Load.cold("consume-2gib-cold", BOTH, Loads.consume()));
         cases.add(raw("raw-64kib-12-partitions", BOTH, new Shape(12, 4, 12, 62, 1024)));
@@ -127,6 +128,7 @@ public final class Cases {
         cases.add(new Case.Lifecycle("cluster-idle", BOTH, 1, Clusters.idle()));
         cases.add(new Case.Lifecycle("cluster-rebalance", ALONE, 1, Rebalances.threeToFour(64, 20)));
         cases.add(new Case.Lifecycle("cluster-quiet", ALONE, 1, HealthyClusterSoak.under(quietMinutes)));
+        cases.add(new Case.Lifecycle(QueueSoak.NAME, ALONE, 1, QueueSoak.lasting(quietMinutes)));
         cases.add(new Case.Lifecycle("metadata-1000000-partitions", ALONE, 3, MetadataSize::measure));
         failover(cases, "kill-leader", Victim.LEADER, Fault.KILL);
         failover(cases, "kill-leader-and-controller", Victim.LEADER_AND_CONTROLLER, Fault.KILL);

@@ -39,6 +39,7 @@ public final class TargetRows {
         QuotaTargets.addTo(bars);
         RegistryTargets.addTo(bars);
         LinkTargets.addTo(bars);
+        QueueTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
         return bars;
