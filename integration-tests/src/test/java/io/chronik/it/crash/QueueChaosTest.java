@@ -105,7 +105,8 @@ class QueueChaosTest {
                         "chronik.share.key.order.enable", "true")
                 .entrySet()
                 .stream()
-                .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                .map(each ->
+                        new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
         Clients.get(cluster.admin()
                 .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))

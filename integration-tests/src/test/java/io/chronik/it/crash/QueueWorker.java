@@ -67,7 +67,8 @@ final class QueueWorker extends Load {
             } else {
                 history.onAccept(job);
                 consumer.acknowledge(record, AcknowledgeType.ACCEPT);
-                accepts.computeIfAbsent(record.partition(), _ -> new ArrayList<>()).add(job);
+                accepts.computeIfAbsent(record.partition(), _ -> new ArrayList<>())
+                        .add(job);
             }
         }
         if (records.isEmpty()) return;
