@@ -49,6 +49,24 @@ class DelayedDeliveryTest {
     }
 
     @Test
+    void recordsWithOneDueTimeArriveOnceThroughAFailoverAfterEachWindow() {
+        queue.configure(tuning -> tuning.maxRecordLocks = 7);
+        for (int i = 0; i < 100; i++) queue.log.append(dueIn(900), dueIn(100));
+        queue.consumeAll();
+        queue.sleep(100);
+        long delivered = 0;
+
+        for (int round = 0; round < 20; round++) {
+            delivered += queue.consume();
+            queue.failOver();
+            queue.restore();
+        }
+
+        assertThat(delivered).isEqualTo(100);
+        assertThat(queue.status().delayed()).isEqualTo(100);
+    }
+
+    @Test
     void restoringReadsOnlyWhereRecordsAreDelayed() {
         queue.log.append(dueIn(100));
         for (int i = 0; i < 1_000; i++) queue.log.append(plain());

@@ -27,10 +27,13 @@ class OrderPerKeyTest {
 
     @Test
     void theNextRecordWaitsUntilTheAcceptIsStored() {
-        queue.log.append(keyed("x"), keyed("x"));
+        queue.log.append(keyed("x"), keyed("x"), keyed("y"));
         queue.fetch();
+        queue.send(MEMBER, Acknowledgement.of(2, 2, ACCEPT));
+        assertThat(queue.partition.nextWrite()).isPresent();
 
         queue.send(MEMBER, Acknowledgement.of(0, 0, ACCEPT));
+        queue.partition.onWritten(queue.nowMs);
 
         assertThat(queue.fetch()).isEmpty();
         queue.flush();
