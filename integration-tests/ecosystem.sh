@@ -3,22 +3,28 @@
 # each one. Builds and installs whatever is missing, and exits with 0 if all results are correct.
 #
 #   integration-tests/ecosystem.sh           all of them
-#   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams connect mirrormaker spring
+#   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
+#                                            mirrormaker spring
 #   integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
-[ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams connect mirrormaker spring
+[ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams streams-groups connect mirrormaker spring
 clients=io.chronik.it.files.ClientTransactionsTest
+words=io.chronik.it.streams.WordCountTest
 tests=()
 for name in "$@"; do
   case $name in
     confluent-kafka) tests+=("--select-method=$clients#librdkafkaTransformsOnce") ;;
     kafkajs) tests+=("--select-method=$clients#kafkajsTransformsOnce") ;;
     franz-go) tests+=("--select-method=$clients#franzGoTransformsOnce") ;;
-    streams) tests+=(--select-class=io.chronik.it.streams.WordCountTest) ;;
+    streams) tests+=("--select-method=$words#eachWordIsCountedOnceInAClassicGroup") ;;
+    streams-groups)
+      tests+=("--select-method=$words#eachWordIsCountedOnceInAStreamsGroupWhoseDescriptionSurvives")
+      tests+=(--select-class=io.chronik.it.tools.StreamsToolsTest)
+      ;;
     connect) tests+=(--select-class=io.chronik.it.connect.ConnectTest) ;;
     mirrormaker) tests+=(--select-class=io.chronik.it.connect.MirrorMakerTest) ;;
     migration) tests+=(--select-class=io.chronik.it.link.MigrationUnderLoadTest) ;;

@@ -7,12 +7,14 @@ import axe from "axe-core";
 import { testLinkPages } from "./link-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
+import { testStreamsPages } from "./streams-pages.js";
 
 // Long timeouts, because a node may have to wait for a processor while the browser runs.
 const SETTINGS = [
   "offsets.topic.num.partitions=3",
   "transaction.state.log.num.partitions=3",
   "group.initial.rebalance.delay.ms=0",
+  "group.streams.initial.rebalance.delay.ms=0",
   "broker.session.timeout.ms=9000",
   "controller.quorum.fetch.timeout.ms=4000",
   "chronik.sentinel.enable=false",
@@ -260,6 +262,7 @@ test("JSON folds by keyboard, and deep JSON is shown too", async () => {
 });
 
 testSchemaPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
+testStreamsPages({ page, open, see, cells, look, MARKUP });
 testLinkPages({ dialog, open, see, button, fill, cells, confirm, look });
 
 test("groups of any name open, and their commands keep them one word", async () => {

@@ -46,12 +46,12 @@ final class WordCount {
         settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, arguments[0]);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, arguments[3]);
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-        // What a killed one had is taken over soon.
-        settings.put("session.timeout.ms", "6000");
         for (String setting : List.of(arguments).subList(4, arguments.length)) {
             String[] parts = setting.split("=", 2);
             settings.put(parts[0], parts[1]);
         }
+        // What a killed one had is taken over soon. In a streams group, the brokers set the timeout.
+        if (!"streams".equals(settings.get("group.protocol"))) settings.putIfAbsent("session.timeout.ms", "6000");
         KafkaStreams streams = new KafkaStreams(topology(arguments[1], arguments[2]), settings);
         streams.setUncaughtExceptionHandler(_ -> StreamThreadExceptionResponse.REPLACE_THREAD);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(streams::close));

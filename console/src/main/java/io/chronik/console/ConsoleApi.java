@@ -8,6 +8,7 @@ import io.chronik.console.api.RedriveRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
+import io.chronik.console.api.StreamsRoutes;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
 import io.chronik.console.api.TrashRoutes;
@@ -46,6 +47,7 @@ final class ConsoleApi {
                         new GroupRoutes(clients).routes(),
                         new ShareGroupRoutes(clients).routes(),
                         new RedriveRoutes(clients).routes(),
+                        new StreamsRoutes(clients).routes(),
                         new SubjectRoutes(clients).routes(),
                         new VersionRoutes(clients).routes(),
                         new SchemaUsageRoutes(clients).routes(),

@@ -15,6 +15,9 @@ import io.chronik.groups.share.ShareGroupApis;
 import io.chronik.groups.sharestate.EndOffsets;
 import io.chronik.groups.sharestate.SharePersister;
 import io.chronik.groups.sharestate.SharePorts;
+import io.chronik.groups.streams.StreamsApis;
+import io.chronik.groups.streams.StreamsAuthorization;
+import io.chronik.groups.streams.StreamsTopicCreator;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.Coordinators;
@@ -28,7 +31,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
-/// Serves the consumer group APIs. The coordinator is built by the first group request, or as soon as
+/// Serves the APIs of groups. The coordinator is built by the first group request, or as soon as
 /// `__consumer_offsets` exists.
 public final class GroupsFeature implements Feature {
     @Override
@@ -60,6 +63,10 @@ public final class GroupsFeature implements Feature {
         ShareAuthorization.all()
                 .forEach(authorization -> cluster.apis()
                         .add(authorization, request -> shares.get().handle(request)));
+        Lazy<ApiHandler> streams = new Lazy<>(() -> buildStreams(cluster, groups.get()));
+        StreamsAuthorization.all()
+                .forEach(authorization -> cluster.apis()
+                        .add(authorization, request -> streams.get().handle(request)));
     }
 
     /// The simulator and tests call this with a coordinator of their own making.
@@ -82,6 +89,15 @@ public final class GroupsFeature implements Feature {
                         cluster.node().lanes().lane("share-groups")),
                 cluster.coordinators(),
                 cluster.metadata());
+    }
+
+    private static ApiHandler buildStreams(ClusterContext cluster, GroupApis groups) {
+        return new StreamsApis(
+                groups,
+                cluster.coordinators(),
+                cluster.metadata(),
+                new StreamsTopicCreator(
+                        cluster.metadata(), cluster.security()::permissionsOf, cluster.security()::audit));
     }
 
     private static GroupApis build(ClusterContext cluster) {

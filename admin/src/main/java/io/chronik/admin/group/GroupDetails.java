@@ -5,11 +5,12 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// A consumer group and its lag.
+/// A consumer group or streams group, and its lag.
 ///
 /// @param lagSeconds the maximum over its partitions; null if that of any partition is unknown
 /// @param trend null while the coordinator has no history of the group
 /// @param canUndo whether the offsets are still as the last reset left them
+/// @param streamsMembers the members of a streams group with their tasks; empty for other groups
 public record GroupDetails(
         String group,
         @Nullable String coordinator,
@@ -22,7 +23,8 @@ public record GroupDetails(
         List<Row> partitions,
         @Nullable Long lagSeconds,
         @Nullable Trend trend,
-        boolean canUndo) {
+        boolean canUndo,
+        List<StreamsMember> streamsMembers) {
     static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 

@@ -17,7 +17,7 @@ import org.apache.kafka.common.requests.DescribeGroupsResponse;
 public record GroupHistory(List<Event> timeline, List<Lag> lags) implements ChronikTaggedField.Writing {
     public static final GroupHistory NONE = new GroupHistory(List.of(), List.of());
 
-    /// `event` is `joined`, `rejoined`, `left`, `fenced`, `expired` or `reset`.
+    /// `event` is `joined`, `rejoined`, `left`, `fenced`, `expired`, `reset` or `waiting`.
     public record Event(long timeMs, String event, String memberId, String clientId, String host, String reason)
             implements ChronikTaggedField.Writing {
         @Override

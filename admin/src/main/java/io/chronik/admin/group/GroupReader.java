@@ -20,7 +20,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,10 +51,9 @@ public final class GroupReader {
     /// Describes a group, including the caller's authorized operations. A missing group causes a `Failure` that
     /// suggests similar names.
     public static ConsumerGroupDescription named(Admin admin, String group) {
-        var responses = admin.describeConsumerGroups(
-                List.of(group), new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
+        var responses = GroupDescriptions.of(admin, List.of(group));
         try {
-            return AdminResults.await(AdminResults.resultFor(group, responses.describedGroups()));
+            return AdminResults.await(AdminResults.resultFor(group, responses));
         } catch (Failure e) {
             throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.group, group, e.getCause());
         }
@@ -98,6 +96,9 @@ public final class GroupReader {
 
     private GroupDetails detailsOf(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits) {
         Map<TopicPartition, MemberDescription> owners = owners(group);
+        // A task may have no partition in some inputs of its subtopology.
+        if (group instanceof StreamsAsConsumerGroup)
+            owners.keySet().removeIf(partition -> !leaders.containsKey(partition) && !commits.containsKey(partition));
         Map<TopicPartition, NextRecord> next = new HashMap<>();
         commits.forEach((partition, commit) -> {
             Long end = ends.get(partition);
@@ -132,7 +133,8 @@ public final class GroupReader {
                 rows,
                 seconds,
                 trend(group, caughtUp),
-                ResetMark.undo(commits).isPresent());
+                ResetMark.undo(commits).isPresent(),
+                group instanceof StreamsAsConsumerGroup streams ? streams.streamsMembers() : List.of());
     }
 
     /// Aborted records add to the lag in records, but a group that has nothing else left is not falling behind.

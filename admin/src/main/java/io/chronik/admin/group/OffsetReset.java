@@ -127,7 +127,7 @@ public record OffsetReset(Admin admin, String group) {
             partitions.addAll(existing(arguments));
         }
         if (partitions.isEmpty()) {
-            var described = admin.describeConsumerGroups(List.of(group)).describedGroups();
+            var described = GroupDescriptions.of(admin, List.of(group));
             try {
                 AdminResults.await(AdminResults.resultFor(group, described));
             } catch (Failure e) {
@@ -187,8 +187,8 @@ public record OffsetReset(Admin admin, String group) {
     private void requireNoMembers() {
         ConsumerGroupDescription description;
         try {
-            description = AdminResults.await(AdminResults.resultFor(
-                    group, admin.describeConsumerGroups(List.of(group)).describedGroups()));
+            description =
+                    AdminResults.await(AdminResults.resultFor(group, GroupDescriptions.of(admin, List.of(group))));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
                 return;

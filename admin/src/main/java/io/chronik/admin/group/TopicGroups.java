@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -16,23 +17,27 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 
-/// Finds consumer groups. Kafka's protocol has no lookup by topic, so that means examining every group.
+/// Finds consumer groups and streams groups. Kafka's protocol has no lookup by topic, so that means examining every
+/// group.
 public final class TopicGroups {
     /// Bounds the descriptions and offsets that are in memory at once.
     private static final int GROUPS_PER_REQUEST = 200;
 
+    /// A group that only has committed offsets has no protocol type.
+    private static final Set<String> PROTOCOL_TYPES = Set.of("", "consumer", "streams");
+
     private TopicGroups() {}
 
     public static Stream<String> allNames(Admin admin) {
-        return AdminResults.await(
-                        admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())
+        return AdminResults.await(admin.listGroups(new ListGroupsOptions().withProtocolTypes(PROTOCOL_TYPES))
+                        .all())
                 .stream()
                 .map(GroupListing::groupId);
     }
 
     /// Omits a group that was just deleted, or that the user may list but not describe.
     public static List<ConsumerGroupDescription> describe(Admin admin, Collection<String> names) {
-        var results = admin.describeConsumerGroups(names).describedGroups();
+        var results = GroupDescriptions.of(admin, names);
         List<ConsumerGroupDescription> groups = new ArrayList<>();
         for (String name : names) {
             try {

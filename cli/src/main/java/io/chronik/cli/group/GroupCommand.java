@@ -20,6 +20,7 @@ public final class GroupCommand extends CommandGroup {
                 new GroupDescribe(),
                 new GroupConfigure(),
                 new GroupTimeline(),
+                new GroupTopology(),
                 new GroupReset(),
                 new GroupDelete());
     }

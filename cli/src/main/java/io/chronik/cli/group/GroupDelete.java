@@ -2,6 +2,7 @@ package io.chronik.cli.group;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.NotFound;
+import io.chronik.admin.group.GroupDescriptions;
 import io.chronik.admin.group.GroupTypes;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
@@ -31,7 +32,7 @@ final class GroupDelete extends ClientCommand {
         List<String> groups = names.stream().distinct().toList();
         ItemResults results = new ItemResults(admin, NotFound.Kind.group);
         if (dryRun) {
-            var described = admin.describeConsumerGroups(groups).describedGroups();
+            var described = GroupDescriptions.of(admin, groups);
             Map<String, GroupType> types = GroupTypes.of(admin, groups);
             for (String group : groups) {
                 if (types.get(group) == GroupType.SHARE) results.ok(group, "would be deleted");

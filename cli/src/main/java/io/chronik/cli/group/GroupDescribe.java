@@ -5,6 +5,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.NotFound;
 import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.group.GroupDescriptions;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.GroupTypes;
@@ -46,10 +47,8 @@ final class GroupDescribe extends ClientCommand {
         Map<Boolean, List<String>> byIsShare = partition(admin, groups);
         List<String> shareNames = byIsShare.getOrDefault(true, List.of());
         List<String> consumerNames = byIsShare.getOrDefault(false, List.of());
-        List<ConsumerGroupDescription> consumers = found(
-                admin,
-                consumerNames,
-                admin.describeConsumerGroups(consumerNames).describedGroups());
+        List<ConsumerGroupDescription> consumers =
+                found(admin, consumerNames, GroupDescriptions.of(admin, consumerNames));
         List<ShareGroupDescription> shares =
                 found(admin, shareNames, admin.describeShareGroups(shareNames).describedGroups());
         Map<String, Object> properties = connection.clientProperties();
@@ -101,6 +100,7 @@ final class GroupDescribe extends ClientCommand {
         fields.print("LAG-SECONDS", group.lagSeconds());
         fields.print("TREND", group.trend());
         out.println();
+        StreamsMembersTable.print(group.streamsMembers(), out);
         if (group.partitions().isEmpty()) return;
         Table table = new Table(
                 "TOPIC",

@@ -20,9 +20,10 @@ import {
 import { amend, go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
 import { TIME_LAG, Trend } from "./lag.js";
+import { NotReady, Streams } from "./streams.js";
 
 const { a, div, h1, h2 } = tags;
-const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn" };
+const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn", waiting: "warn" };
 export const PARTITION = [
   ["Topic", ({ topic }) => topic, "wrap"],
   ["Partition", ({ partition }) => partition, "number"],
@@ -170,6 +171,7 @@ export const Group = view(({ name, query, session }) => {
       ],
     ),
     Loaded(loaded, ({ group, timeline, lags, may }) => [
+      NotReady(group, timeline),
       div(
         { class: "card" },
         Facts({
@@ -183,6 +185,7 @@ export const Group = view(({ name, query, session }) => {
         }),
       ),
       Chart({ title: "Lag in records", steps: lags, field: "records", format: roughly }),
+      group.type === "Streams" && Streams(group),
       Partitions(group, query),
       Timeline(name, timeline),
       query.do === "reset" && Reset({ group, query, allowed: needs(session, "READ", may) }),

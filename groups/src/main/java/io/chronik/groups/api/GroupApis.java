@@ -72,7 +72,8 @@ public final class GroupApis implements ApiHandler, TransactionParticipant {
         }
     }
 
-    private ClientRequest recorded(ClientRequest request) {
+    /// The request, with its outcome entered into the timeline of its group.
+    public ClientRequest recorded(ClientRequest request) {
         return new GroupEventRecorder(request, timelines);
     }
 

@@ -19,8 +19,10 @@ final class ChangingConfig extends AbstractConfig {
     private static final String ASSIGNMENT_INTERVAL =
             GroupCoordinatorConfig.CONSUMER_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
     private static final String SHARE_INTERVAL = GroupCoordinatorConfig.SHARE_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
+    private static final String STREAMS_INTERVAL = GroupCoordinatorConfig.STREAMS_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
     private static final String CACHED_BUFFER = GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_CONFIG;
-    private static final List<String> CHANGING = List.of(ASSIGNMENT_INTERVAL, CACHED_BUFFER, SHARE_INTERVAL);
+    private static final List<String> CHANGING =
+            List.of(ASSIGNMENT_INTERVAL, CACHED_BUFFER, SHARE_INTERVAL, STREAMS_INTERVAL);
 
     /// While true, a share group is assigned without waiting for the node's assignment interval.
     static final ScopedValue<Boolean> URGENT_SHARE_ASSIGNMENT = ScopedValue.newInstance();
@@ -55,6 +57,12 @@ final class ChangingConfig extends AbstractConfig {
                         ms,
                         getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
                         getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
+        next.computeIfPresent(
+                STREAMS_INTERVAL,
+                (_, ms) -> Math.clamp(
+                        ms,
+                        getInt(GroupCoordinatorConfig.STREAMS_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
+                        getInt(GroupCoordinatorConfig.STREAMS_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
         next.computeIfPresent(
                 CACHED_BUFFER,
                 (_, bytes) -> bytes == GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_DEFAULT

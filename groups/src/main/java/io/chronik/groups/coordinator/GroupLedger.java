@@ -4,6 +4,7 @@ import io.chronik.base.MemoryPool;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -24,11 +25,21 @@ import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitValue;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.apache.kafka.coordinator.group.generated.ShareGroupMetadataKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupCurrentMemberAssignmentKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupCurrentMemberAssignmentValue;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupMemberMetadataKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupMemberMetadataValue;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupMetadataKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupTargetAssignmentMemberKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupTargetAssignmentMemberValue;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupTopologyKey;
+import org.apache.kafka.coordinator.group.generated.StreamsGroupTopologyValue;
 import org.jspecify.annotations.Nullable;
 
 /// The estimated heap of the groups in one partition of `__consumer_offsets`. Kafka's coordinator does not expose its
 /// state, so this follows the same records. The members of a classic group take memory before any record names them,
-/// so they are also reported when they have joined. Any thread.
+/// so they are also reported when they have joined. It also keeps the [StoredTopology] of each streams group, whose
+/// description the coordinator does not read. Any thread.
 final class GroupLedger {
     /// The kinds of record that a group has, each with any number of keys.
     enum Part {
@@ -38,6 +49,10 @@ final class GroupLedger {
         MEMBER,
         TARGET_ASSIGNMENT,
         CURRENT_ASSIGNMENT,
+        TOPOLOGY,
+        EXPECTED_TASKS,
+        TASK_OFFSETS,
+        TASK_END_OFFSETS,
         REGEX;
 
         /// A 64-bit hash (FNV-1a) stands for the key, which would take more memory than the ledger may.
@@ -59,6 +74,9 @@ final class GroupLedger {
         boolean wasAssigned;
         /// That of the latest join. The record of an earlier generation may reach the log after it.
         int joinedGeneration;
+
+        @Nullable
+        StoredTopology topology;
     }
 
     private record OffsetKey(String group, long key) {}
@@ -117,6 +135,19 @@ final class GroupLedger {
         put(group, group.classicMembers, Part.MEMBER.key(memberId), memberBytes);
     }
 
+    synchronized Optional<StoredTopology> topology(String groupId) {
+        return Optional.ofNullable(groups.get(groupId)).map(group -> group.topology);
+    }
+
+    /// Enters what a streams group takes without a record: a member's `taskOffsets`, which count until it is removed,
+    /// and the expected size of the first assignment, which counts until that is written.
+    synchronized void onStreamsHeartbeat(
+            String groupId, String memberId, Map<Long, Long> taskOffsets, long tasksBytes) {
+        if (bytesOf(groupId, Part.MEMBER.key(memberId)) == 0) return;
+        taskOffsets.forEach((key, offsetsBytes) -> set(groupId, key, offsetsBytes));
+        if (!wasAssigned(groupId)) set(groupId, Part.EXPECTED_TASKS.key(""), tasksBytes);
+    }
+
     /// `producerId` is that of the record's transaction, or -1.
     synchronized void onRecord(long producerId, CoordinatorRecord record) {
         ApiMessage value = record.value() == null ? null : record.value().message();
@@ -153,8 +184,60 @@ final class GroupLedger {
                         value instanceof ConsumerGroupRegularExpressionValue resolved
                                 ? GroupCosts.topicNames(resolved.topics())
                                 : 0);
+            default -> onStreamsRecord(record.key(), value);
+        }
+    }
+
+    private void onStreamsRecord(ApiMessage recordKey, @Nullable ApiMessage value) {
+        switch (recordKey) {
+            case StreamsGroupMetadataKey key -> {
+                if (value == null) onGroupTombstone(key.groupId());
+                else set(key.groupId(), Part.GROUP.key(""), StreamsCosts.GROUP_BYTES);
+            }
+            case StreamsGroupTopologyKey key -> onTopology(key.groupId(), (StreamsGroupTopologyValue) value);
+            case StreamsGroupMemberMetadataKey key -> {
+                if (value instanceof StreamsGroupMemberMetadataValue member) {
+                    set(key.groupId(), Part.MEMBER.key(key.memberId()), StreamsCosts.member(key, member));
+                } else {
+                    for (Part part : List.of(Part.MEMBER, Part.TASK_OFFSETS, Part.TASK_END_OFFSETS))
+                        set(key.groupId(), part.key(key.memberId()), 0);
+                }
+            }
+            case StreamsGroupTargetAssignmentMemberKey key -> {
+                long targetBytes = value instanceof StreamsGroupTargetAssignmentMemberValue target
+                        ? StreamsCosts.target(target)
+                        : 0;
+                set(key.groupId(), Part.TARGET_ASSIGNMENT.key(key.memberId()), targetBytes);
+                if (targetBytes == 0) return;
+                group(key.groupId()).wasAssigned = true;
+                set(key.groupId(), Part.EXPECTED_TASKS.key(""), 0);
+            }
+            case StreamsGroupCurrentMemberAssignmentKey key ->
+                set(
+                        key.groupId(),
+                        Part.CURRENT_ASSIGNMENT.key(key.memberId()),
+                        value instanceof StreamsGroupCurrentMemberAssignmentValue current
+                                ? StreamsCosts.current(current)
+                                : 0);
             default -> {} // Small, and one for each group.
         }
+    }
+
+    /// The tombstone of a topology is the last record of its group.
+    private void onTopology(String groupId, @Nullable StreamsGroupTopologyValue value) {
+        if (value != null) {
+            StoredTopology topology = new StoredTopology(value);
+            group(groupId).topology = topology;
+            set(groupId, Part.TOPOLOGY.key(""), StreamsCosts.topology(value) + topology.descriptionBytes());
+            return;
+        }
+        Group group = groups.get(groupId);
+        if (group == null) return;
+        group.topology = null;
+        group.wasAssigned = false;
+        set(groupId, Part.TOPOLOGY.key(""), 0);
+        set(groupId, Part.EXPECTED_TASKS.key(""), 0);
+        onGroupTombstone(groupId);
     }
 
     synchronized void onTransactionEnd(long producerId, boolean committed) {

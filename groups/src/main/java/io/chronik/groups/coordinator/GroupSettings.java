@@ -40,6 +40,8 @@ public final class GroupSettings {
     public static GroupSettings of(Map<String, String> properties) {
         Map<String, String> all = new HashMap<>(OUR_DEFAULTS);
         all.putAll(properties);
+        // Topology descriptions are stored with their group, so the coordinator must load no plugin for them.
+        all.remove(GroupCoordinatorConfig.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS_CONFIG);
         ConfigDef keys = Utils.mergeConfigs(List.of(GroupCoordinatorConfig.CONFIG_DEF, ShareGroupConfig.CONFIG_DEF));
         return new GroupSettings(new ChangingConfig(keys, all));
     }
@@ -64,6 +66,11 @@ public final class GroupSettings {
     /// default).
     public boolean servesConsumerProtocol() {
         return protocols.contains("consumer");
+    }
+
+    /// The same for streams groups (KIP-1071).
+    public boolean servesStreamsProtocol() {
+        return protocols.contains("streams");
     }
 
     /// What the cluster's metadata says of node `nodeId` counts from now on, for the few settings that may change.

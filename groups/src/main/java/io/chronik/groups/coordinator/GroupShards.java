@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +22,7 @@ final class GroupShards implements CoordinatorShards {
     private final GroupConfigs configs;
     private final GroupAdmission admission;
     private final TrashedOffsets trashed;
+    private final Time time;
     private TopicMetadata topics = new TopicMetadata();
     /// The newest image that the library did not take.
     private @Nullable ClusterImage missed;
@@ -38,6 +40,7 @@ final class GroupShards implements CoordinatorShards {
         this.configs = configs;
         this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
         this.trashed = new TrashedOffsets(library, ports.time());
+        this.time = ports.time();
         library.startup(ports::partitionCount);
     }
 
@@ -51,6 +54,10 @@ final class GroupShards implements CoordinatorShards {
 
     TrashedOffsets trashed() {
         return trashed;
+    }
+
+    long nowMs() {
+        return time.milliseconds();
     }
 
     /// Who waits for others of a classic group.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/// The committed state of a group at one moment, for monitoring. `type` is `classic` or `consumer`; `state` is
-/// Kafka's name for it, such as `Stable` or `PreparingRebalance`.
+/// The committed state of a group at one moment, for monitoring. `type` is `classic`, `consumer` or `streams`;
+/// `state` is Kafka's name for it, such as `Stable` or `PreparingRebalance`.
 public record GroupStatus(String groupId, String type, String state, Set<String> memberIds, List<Offset> offsets) {
     public GroupStatus {
         offsets = List.copyOf(offsets);

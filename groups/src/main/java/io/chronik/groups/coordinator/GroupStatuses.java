@@ -1,12 +1,13 @@
 package io.chronik.groups.coordinator;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -17,10 +18,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Builds each [GroupStatus] from ordinary list, describe and offset requests. It keeps no state, so it costs
-/// nothing between calls.
+/// nothing between calls. Share groups have no committed offsets, and are left out.
 final class GroupStatuses {
-    private static final String CONSUMER = "consumer";
-
     private final Groups groups;
 
     GroupStatuses(Groups groups) {
@@ -32,7 +31,9 @@ final class GroupStatuses {
                 .thenCompose(listed -> {
                     Errors error = Errors.forCode(listed.errorCode());
                     return error == Errors.NONE
-                            ? statusesOf(listed.groups())
+                            ? statusesOf(listed.groups().stream()
+                                    .filter(group -> !typeOf(group).equals("share"))
+                                    .toList())
                             : CompletableFuture.failedFuture(error.exception());
                 });
     }
@@ -63,26 +64,33 @@ final class GroupStatuses {
 
     /// A group that went away meanwhile has none.
     private CompletableFuture<Map<String, Set<String>>> memberIds(List<ListedGroup> listed) {
-        List<String> consumers = new ArrayList<>();
-        List<String> classics = new ArrayList<>();
-        for (ListedGroup group : listed) (typeOf(group).equals(CONSUMER) ? consumers : classics).add(group.groupId());
-        return groups.consumerGroupDescribe(InternalContext.of(ApiKeys.CONSUMER_GROUP_DESCRIBE), consumers)
-                .thenCombine(
-                        groups.describeGroups(InternalContext.of(ApiKeys.DESCRIBE_GROUPS), classics),
-                        (describedConsumers, describedClassics) -> {
-                            Map<String, Set<String>> ids = new HashMap<>();
-                            describedConsumers.forEach(group -> ids.put(
-                                    group.groupId(),
-                                    group.members().stream()
-                                            .map(member -> member.memberId())
-                                            .collect(Collectors.toSet())));
-                            describedClassics.forEach(group -> ids.put(
-                                    group.groupId(),
-                                    group.members().stream()
-                                            .map(member -> member.memberId())
-                                            .collect(Collectors.toSet())));
-                            return ids;
-                        });
+        Map<String, Set<String>> ids = new ConcurrentHashMap<>();
+        var classic = groups.describeGroups(InternalContext.of(ApiKeys.DESCRIBE_GROUPS), idsOf(listed, "classic"))
+                .thenAccept(described -> described.forEach(
+                        group -> ids.put(group.groupId(), setOf(group.members(), member -> member.memberId()))));
+        var consumer = groups.consumerGroupDescribe(
+                        InternalContext.of(ApiKeys.CONSUMER_GROUP_DESCRIBE), idsOf(listed, "consumer"))
+                .thenAccept(described -> described.forEach(
+                        group -> ids.put(group.groupId(), setOf(group.members(), member -> member.memberId()))));
+        List<String> streamsIds = idsOf(listed, "streams");
+        var streams = streamsIds.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : new StreamsGroups(groups)
+                        .describe(InternalContext.of(ApiKeys.STREAMS_GROUP_DESCRIBE), streamsIds, false)
+                        .thenAccept(described -> described.forEach(group ->
+                                ids.put(group.groupId(), setOf(group.members(), member -> member.memberId()))));
+        return CompletableFuture.allOf(classic, consumer, streams).thenApply(_ -> ids);
+    }
+
+    private static List<String> idsOf(List<ListedGroup> listed, String type) {
+        return listed.stream()
+                .filter(group -> typeOf(group).equals(type))
+                .map(ListedGroup::groupId)
+                .toList();
+    }
+
+    private static <T> Set<String> setOf(List<T> members, Function<T, String> idOf) {
+        return members.stream().map(idOf).collect(Collectors.toSet());
     }
 
     private CompletableFuture<List<GroupStatus.Offset>> offsets(String groupId) {

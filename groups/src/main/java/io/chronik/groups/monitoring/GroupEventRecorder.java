@@ -10,6 +10,8 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.DelegatingRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
@@ -21,11 +23,14 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 
 /// Observes a group request and its response, and records the outcome in the group's timeline. It runs after
 /// authorization. It changes a response only to add the timeline to DescribeGroups, if the client asks for that.
@@ -36,6 +41,11 @@ public final class GroupEventRecorder extends DelegatingRequest {
             Errors.FENCED_MEMBER_EPOCH, "its member epoch is stale: it must release its partitions and rejoin",
             Errors.ILLEGAL_GENERATION, "it has missed a rebalance",
             Errors.UNKNOWN_MEMBER_ID, "it came back after the coordinator had removed it");
+
+    private static final Set<Byte> TOPIC_PROBLEMS = Set.of(
+            Status.MISSING_SOURCE_TOPICS.code(),
+            Status.INCORRECTLY_PARTITIONED_TOPICS.code(),
+            Status.MISSING_INTERNAL_TOPICS.code());
 
     private final GroupTimelines timelines;
 
@@ -54,6 +64,8 @@ public final class GroupEventRecorder extends DelegatingRequest {
             case LeaveGroupResponseData answer -> onLeave(((LeaveGroupRequest) body()).normalizedData(), answer, nowMs);
             case ConsumerGroupHeartbeatResponseData answer ->
                 onConsumerHeartbeat((ConsumerGroupHeartbeatRequestData) asked, answer, nowMs);
+            case StreamsGroupHeartbeatResponseData answer ->
+                onStreamsHeartbeat((StreamsGroupHeartbeatRequestData) asked, answer, nowMs);
             case OffsetCommitResponseData _ -> onCommit((OffsetCommitRequestData) asked, response, nowMs);
             case DescribeGroupsResponseData answer
             when answer.groups().size() == 1 && ChronikTaggedField.isRequestedIn(asked) -> {
@@ -104,11 +116,32 @@ public final class GroupEventRecorder extends DelegatingRequest {
     private void onConsumerHeartbeat(
             ConsumerGroupHeartbeatRequestData asked, ConsumerGroupHeartbeatResponseData answer, long nowMs) {
         if (!isTaken(asked.groupId(), asked.memberId(), answer.errorCode(), nowMs)) return;
-        GroupTimeline timeline = timelines.of(asked.groupId());
         Member member = member(requireNonNullElse(answer.memberId(), asked.memberId()));
-        switch (asked.memberEpoch()) {
+        onEpoch(timelines.of(asked.groupId()), member, asked.memberEpoch(), answer.memberEpoch(), nowMs);
+    }
+
+    /// Only heartbeats say why a streams group gets no tasks, so the timeline keeps that for operators.
+    private void onStreamsHeartbeat(
+            StreamsGroupHeartbeatRequestData asked, StreamsGroupHeartbeatResponseData answer, long nowMs) {
+        if (!isTaken(asked.groupId(), asked.memberId(), answer.errorCode(), nowMs)) return;
+        GroupTimeline timeline = timelines.of(asked.groupId());
+        Member member = member(asked.memberId());
+        onEpoch(timeline, member, asked.memberEpoch(), answer.memberEpoch(), nowMs);
+        if (answer.status() == null || asked.memberEpoch() < 0) return;
+        timeline.onWaiting(
+                member,
+                answer.status().stream()
+                        .filter(status -> TOPIC_PROBLEMS.contains(status.statusCode()))
+                        .map(status -> status.statusDetail())
+                        .collect(Collectors.joining("; ")),
+                nowMs);
+    }
+
+    /// Consumer groups and streams groups have the same special epochs.
+    private static void onEpoch(GroupTimeline timeline, Member member, int sentEpoch, int newEpoch, long nowMs) {
+        switch (sentEpoch) {
             case ConsumerGroupHeartbeatRequest.JOIN_GROUP_MEMBER_EPOCH ->
-                timeline.onJoined(member, "epoch " + answer.memberEpoch(), nowMs);
+                timeline.onJoined(member, "epoch " + newEpoch, nowMs);
             case ConsumerGroupHeartbeatRequest.LEAVE_GROUP_MEMBER_EPOCH ->
                 timeline.onLeft(member, "it has closed, unsubscribed, or not polled in time", nowMs);
             case ConsumerGroupHeartbeatRequest.LEAVE_GROUP_STATIC_MEMBER_EPOCH ->

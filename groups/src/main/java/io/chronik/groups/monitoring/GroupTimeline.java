@@ -16,6 +16,8 @@ import java.util.TreeMap;
 final class GroupTimeline {
     static final int MAX_EVENTS = 100;
     private static final int MAX_TEXT = 200;
+    /// It names up to three topics twice before it says what is wrong.
+    private static final int MAX_WAITING_TEXT = 1_000;
 
     /// Who has spoken so shortly before a look may be on its way in or out.
     private static final long UNDER_WAY_MS = 1_000;
@@ -28,6 +30,7 @@ final class GroupTimeline {
     private final ArrayDeque<Event> events = new ArrayDeque<>();
     private final ArrayDeque<Lag> lags = new ArrayDeque<>();
     private final Map<String, Long> counts = new TreeMap<>();
+    private String waitingFor = "";
 
     synchronized void onHeard(Member member, long nowMs) {
         members.put(member.id, new Heard(member, nowMs));
@@ -50,6 +53,13 @@ final class GroupTimeline {
         Event last = events.peekLast();
         if (last == null || !last.event().equals("fenced") || !last.memberId().equals(brief(member.id)))
             add("fenced", member, reason, nowMs);
+    }
+
+    /// `reason` is why a streams group gets no tasks, and empty if nothing is wrong. Only a change is an event.
+    synchronized void onWaiting(Member member, String reason, long nowMs) {
+        String shown = brief(reason, MAX_WAITING_TEXT);
+        if (!shown.isEmpty() && !shown.equals(waitingFor)) add("waiting", member, shown, MAX_WAITING_TEXT, nowMs);
+        waitingFor = shown;
     }
 
     synchronized void onReset(Member by, String how, long nowMs) {
@@ -91,14 +101,23 @@ final class GroupTimeline {
     }
 
     private void add(String event, Member member, String reason, long nowMs) {
+        add(event, member, reason, MAX_TEXT, nowMs);
+    }
+
+    private void add(String event, Member member, String reason, int maxReason, long nowMs) {
         if (events.size() == MAX_EVENTS) events.removeFirst();
-        events.addLast(new Event(nowMs, event, brief(member.id), brief(member.clientId), member.host, brief(reason)));
+        events.addLast(new Event(
+                nowMs, event, brief(member.id), brief(member.clientId), member.host, brief(reason, maxReason)));
         counts.merge(event, 1L, Long::sum);
     }
 
     private static String brief(String text) {
-        return text.codePointCount(0, text.length()) <= MAX_TEXT
+        return brief(text, MAX_TEXT);
+    }
+
+    private static String brief(String text, int maxLength) {
+        return text.codePointCount(0, text.length()) <= maxLength
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, maxLength)) + "…";
     }
 }

@@ -46,8 +46,8 @@ public final class GroupServer implements AutoCloseable {
     final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
     public final InMemoryShareStates shares = new InMemoryShareStates();
     public final MemoryPool memory = MemoryPool.unlimited(MemoryKind.GROUPS);
-    private final Coordinators coordinators;
-    private final Groups groups;
+    final Coordinators coordinators;
+    final Groups groups;
     private final Lanes lanes = new Lanes((lane, failure) -> {
         throw new AssertionError(lane, failure);
     });

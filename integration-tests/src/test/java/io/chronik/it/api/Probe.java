@@ -32,6 +32,7 @@ record Probe(ApiKeys key, Case success, Case refusal) {
         all.addAll(ShareGroupProbes.all());
         all.addAll(ShareStateProbes.all());
         all.addAll(ShareRecordProbes.all());
+        all.addAll(StreamsProbes.all());
         all.addAll(ClassicMemberProbes.all());
         all.addAll(TransactionProbes.all());
         all.addAll(ClusterProbes.all());

@@ -44,6 +44,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.share.ShareAuthorization",
                             "io.chronik.groups.share.ShareChanges",
                             "io.chronik.groups.share.ShareGroupApis",
+                            "io.chronik.groups.streams.StreamsAuthorization",
                             "io.chronik.links.LinksFeature",
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",

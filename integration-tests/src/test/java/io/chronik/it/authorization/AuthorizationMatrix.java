@@ -47,6 +47,7 @@ final class AuthorizationMatrix implements AutoCloseable {
                         RecordSamples.all(),
                         TopicSamples.all(),
                         GroupSamples.all(),
+                        StreamsSamples.all(),
                         ClusterSamples.all(),
                         GroupSamples.last(),
                         ShareGroupSamples.all(),

@@ -54,6 +54,7 @@ final class Fixtures {
             world.join(name + "-consumers", name);
             world.begin(name + "-txn");
         }
+        StreamsSamples.createGroup(world.administrator);
         return world;
     }
 

@@ -81,6 +81,7 @@ final class FieldValues {
         if (dice.odd()) {
             return nullable && dice.below(2) == 0 ? -1 : (int) dice.number(0, 0, 5, 30);
         }
+        if (StreamsValues.isFor(key)) return new StreamsValues(dice, cluster).length(name);
         return switch (name) {
             case "assignments" -> assignments(nullable);
             case "forgotten_topics_data", "states_filter", "types_filter", "resource_types" -> dice.below(5) / 4;
@@ -109,7 +110,8 @@ final class FieldValues {
     Object value(Type type, String struct, String name) {
         String field = name.isEmpty() ? struct : name;
         String kind = type.toString();
-        boolean odd = dice.odd() && !field.equals("host") && !field.equals("port");
+        boolean createsPartitions = struct.equals("repartition_source_topics") && field.equals("partitions");
+        boolean odd = dice.odd() && !createsPartitions && !field.equals("host") && !field.equals("port");
         if (kind.endsWith("RECORDS")) {
             return records(odd);
         }
@@ -160,6 +162,7 @@ final class FieldValues {
     }
 
     private @Nullable String text(String struct, String field) {
+        if (StreamsValues.isFor(key)) return new StreamsValues(dice, cluster).text(field);
         return switch (field) {
             case "name" -> name(struct);
             case "topic", "topic_name" -> topicName();
@@ -221,6 +224,7 @@ final class FieldValues {
     }
 
     private long number(String struct, String field) {
+        if (StreamsValues.isFor(key)) return new StreamsValues(dice, cluster).number(struct, field);
         return switch (field) {
             case "partition_index", "partition", "index" -> partitionIndex(struct);
             case "partitions", "partition_indexes" -> {

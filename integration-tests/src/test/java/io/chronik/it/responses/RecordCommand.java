@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class RecordCommand {
     /// Kafka shows the effect of these requests only some time after its response.
     private static final Pattern ASYNCHRONOUS = Pattern.compile(
-            "CREATE_.*|DELETE_(TOPICS|ACLS)|.*ALTER_.*|.*_TOKEN|END_TXN|INIT_PRODUCER_ID|CONSUMER_GROUP_HEARTBEAT");
+            "CREATE_.*|DELETE_(TOPICS|ACLS)|.*ALTER_.*|.*_TOKEN|END_TXN|INIT_PRODUCER_ID|.*_GROUP_HEARTBEAT");
 
     private static final Duration SETTLING_TIME = Duration.ofMillis(Long.getLong("it.settle.ms", 1_000));
 

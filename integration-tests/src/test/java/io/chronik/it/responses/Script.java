@@ -43,6 +43,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
             "configs",
             "share-groups",
             "share-records",
+            "streams",
             "broker-configs");
 
     private static final Pattern SCENARIO = Pattern.compile("## (.*?)(?: \\((SASL)?,? ?(\\d+-\\d+)?\\))?");

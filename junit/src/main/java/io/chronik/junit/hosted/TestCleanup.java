@@ -2,6 +2,7 @@ package io.chronik.junit.hosted;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.group.TopicGroups;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
 import io.chronik.metadata.ClusterImage;
 import java.util.ArrayList;
@@ -12,8 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -71,14 +70,9 @@ record TestCleanup(Admin admin, ClusterImage image) {
 
     /// Returns the topics that the remaining groups consume.
     private Set<String> deleteIdleGroups() {
-        List<String> groups = AdminResults.await(
-                        admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())
-                .stream()
-                .map(GroupListing::groupId)
-                .toList();
+        List<String> groups = TopicGroups.allNames(admin).toList();
         Set<String> consumed = new HashSet<>();
-        for (ConsumerGroupDescription group :
-                AdminResults.await(admin.describeConsumerGroups(groups).all()).values()) {
+        for (ConsumerGroupDescription group : TopicGroups.describe(admin, groups)) {
             group.members()
                     .forEach(member -> member.assignment()
                             .topicPartitions()

@@ -56,6 +56,7 @@ final class ConfigSynonyms {
             Map.entry("share.record.lock.duration.ms", List.of("group.share.record.lock.duration.ms")),
             Map.entry("share.session.timeout.ms", List.of("group.share.session.timeout.ms")),
             Map.entry("streams.assignment.interval.ms", List.of("group.streams.assignment.interval.ms")),
+            Map.entry("streams.assignor.name", List.of("group.streams.assignors")),
             Map.entry("streams.heartbeat.interval.ms", List.of("group.streams.heartbeat.interval.ms")),
             Map.entry("streams.initial.rebalance.delay.ms", List.of("group.streams.initial.rebalance.delay.ms")),
             Map.entry("streams.num.standby.replicas", List.of("group.streams.num.standby.replicas")),

@@ -3,6 +3,7 @@ package io.chronik.security.authorization;
 import io.chronik.groups.api.GroupAuthorization;
 import io.chronik.groups.api.OffsetAuthorization;
 import io.chronik.groups.share.ShareAuthorization;
+import io.chronik.groups.streams.StreamsAuthorization;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
@@ -20,6 +21,7 @@ final class AllApis {
         Stream.of(
                         CoreAuthorization.all(),
                         GroupAuthorization.all(),
+                        StreamsAuthorization.all(),
                         OffsetAuthorization.all(),
                         ShareAuthorization.all(),
                         ShareStateAuthorization.all(),

@@ -27,9 +27,6 @@ class AuthorizationTableTest {
             ApiKeys.ALTER_REPLICA_LOG_DIRS,
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
             ApiKeys.PUSH_TELEMETRY,
-            ApiKeys.STREAMS_GROUP_HEARTBEAT,
-            ApiKeys.STREAMS_GROUP_DESCRIBE,
-            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
             ApiKeys.UNREGISTER_CONTROLLER);
 
     @Test

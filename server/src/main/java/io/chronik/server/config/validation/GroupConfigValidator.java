@@ -24,7 +24,6 @@ public final class GroupConfigValidator {
             "streams.assignment.interval.ms");
     private static final List<String> KINDS = List.of("consumer", "share", "streams");
 
-    private static final String STANDBYS = "streams.num.standby.replicas";
     private static final String PROTOCOLS = "group.coordinator.rebalance.protocols";
 
     private GroupConfigValidator() {}
@@ -66,9 +65,12 @@ public final class GroupConfigValidator {
                     outside(name, Long.parseLong(value.apply(name).strip()), node);
             if (wrong.isPresent()) return Optional.of(name + " " + wrong.get());
         }
-        if (own.contains(STANDBYS)
-                && Long.parseLong(value.apply(STANDBYS).strip()) > node.number("group.streams.max.standby.replicas"))
-            return Optional.of(STANDBYS + " must be less than or equal to group.streams.max.standby.replicas");
+        for (String name : own) {
+            Optional<String> wrong = name.startsWith("streams.")
+                    ? StreamsConfigValidator.problem(name, value.apply(name), node)
+                    : Optional.empty();
+            if (wrong.isPresent()) return wrong;
+        }
         for (String kind : KINDS) {
             long heartbeat =
                     Long.parseLong(value.apply(kind + ".heartbeat.interval.ms").strip());

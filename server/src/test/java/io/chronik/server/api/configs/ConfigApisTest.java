@@ -287,6 +287,10 @@ class ConfigApisTest {
         GROUP  | g  | consumer.session.timeout.ms | 60001 | SET | INVALID_CONFIG
         GROUP  | g  | consumer.heartbeat.interval.ms | 15001 | SET | INVALID_CONFIG
         GROUP  | g  | streams.num.standby.replicas | 3 | SET | INVALID_CONFIG
+        GROUP  | g  | streams.num.warmup.replicas | 21 | SET | INVALID_CONFIG
+        GROUP  | g  | streams.task.offset.interval.ms | 100 | SET | INVALID_CONFIG
+        GROUP  | g  | streams.assignor.name | mine | SET | INVALID_CONFIG
+        GROUP  | g  | streams.rack.aware.assignment.tags | zone,zone | SET | INVALID_CONFIG
         GROUP  | '' | consumer.session.timeout.ms | 45000 | SET | INVALID_REQUEST
         BROKER | '' | group.consumer.assignment.interval.ms | 2000 | SET | NONE
         BROKER | 1  | group.consumer.assignment.interval.ms | 15001 | SET | INVALID_REQUEST
