@@ -6,10 +6,12 @@ import { amend, go, href } from "../place.js";
 import { tags, view } from "../view.js";
 import { GroupDeletion, OffsetLink, PARTITION, Reset } from "./group.js";
 import { recordColumns } from "./queue-parts.js";
+import { deadLetters } from "./redrive.js";
 import { Settings } from "./settings.js";
 
 const { div, h1, h2 } = tags;
 const MAX_NOTICES = 5;
+const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const host = (member) => member.host?.replace(/^\//, "") ?? "–";
 
 const problemsOf = ({ topic, partition, error, stall, notes }) => [
@@ -109,12 +111,22 @@ function InFlight({ group, nowMs, query }) {
   ];
 }
 
+const DeadLetters = view(({ group: { group }, session }) =>
+  Loaded(useData(pathOf("group", group, "/configs")), (settings) => {
+    const topic = settings.find(({ key }) => key === DEAD_LETTER_TOPIC)?.value;
+    return topic
+      ? deadLetters(group, topic, session)
+      : Notice("soft", `The group keeps no copy of a record that it gives up. To keep one, set ${DEAD_LETTER_TOPIC}.`);
+  }),
+);
+
 const GroupSettings = ({ group, query, session, may }) =>
   Settings({ kind: "group", name: group.group, query, session, may });
 
 const TABS = new Map([
   [undefined, ["Partitions", Partitions]],
   ["in-flight", ["In flight", InFlight]],
+  ["dead-letters", ["Dead letters", DeadLetters]],
   ["settings", ["Settings", GroupSettings]],
 ]);
 
