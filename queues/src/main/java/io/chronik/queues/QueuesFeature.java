@@ -3,6 +3,7 @@ package io.chronik.queues;
 import io.chronik.base.Lazy;
 import io.chronik.queues.state.ShareStates;
 import io.chronik.queues.state.StateStore;
+import io.chronik.queues.status.QueueStatusWiring;
 import io.chronik.server.authorization.core.ShareFetchAuthorization;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
@@ -29,6 +30,10 @@ public final class QueuesFeature implements Feature {
         Lazy<QueueService> service =
                 new Lazy<>(() -> QueueService.start(cluster, store, deadLetters.outboxes(), deadLetters.redrives()));
         cluster.node().lifecycle().onStop(service);
+        QueueStatusWiring.install(
+                cluster,
+                () -> service.get().partitions(),
+                () -> service.ifBuilt().map(built -> built.partitions()));
         cluster.apis()
                 .add(
                         ShareFetchAuthorization.fetch(),

@@ -9,7 +9,8 @@ package io.chronik.admin.share;
 /// @param delayed not due yet
 /// @param blockedByKey wait for an earlier record with the same key
 /// @param deadLettering given up, and not yet durable in the dead-letter topic
-/// @param dead ever copied to the dead-letter topic, even if redriven since. These are finished.
+/// @param dead given up and finished, even if redriven since. Those without a dead letter are counted only since the
+///     leader loaded the partition.
 public record QueueCounts(
         long waiting, long inFlight, long backingOff, long delayed, long blockedByKey, long deadLettering, long dead) {
     public static final QueueCounts NONE = new QueueCounts(0, 0, 0, 0, 0, 0, 0);

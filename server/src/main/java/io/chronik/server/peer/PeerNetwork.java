@@ -37,6 +37,8 @@ public interface PeerNetwork extends AutoCloseable {
         LINK_PROBES,
         /// The demands by which nodes divide a link's throttle.
         LINK_THROTTLE,
+        /// Asks a leader for the status of its share partitions.
+        QUEUE_STATUS,
         /// Asks what a node's disk has of the trashed topics.
         TRASH,
         /// The ledger of redriven dead letters.

@@ -1,0 +1,70 @@
+package io.chronik.queues.status;
+
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.queues.partition.scan.DueTime;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+
+/// Finds since when a record has been due. Blocks on the disk.
+final class DueSince {
+    /// There is no record, only transaction markers or compacted offsets.
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final int READ_BYTES = 16 << 10;
+    private static final int MAX_READS = 8;
+
+    private DueSince() {}
+
+    /// The timestamp of the first record in [offset, endOffset), or its due time if that is later. Empty if the record
+    /// has no timestamp, or lies behind too many transaction markers.
+    ///
+    /// @param dueHeader empty if the group does not delay records
+    static OptionalLong ofFirstRecord(LogView log, long offset, long endOffset, Optional<String> dueHeader)
+            throws IOException {
+        long position = Math.max(offset, log.startOffset());
+        for (int reads = 0; reads < MAX_READS; reads++) {
+            if (position >= endOffset) return OptionalLong.of(NEVER);
+            if (!(log.tryRead(position, endOffset, READ_BYTES, true) instanceof LogSlice slice)) break;
+            try (slice) {
+                if (slice.sizeBytes() == 0) return OptionalLong.of(NEVER);
+                for (RecordBatch batch :
+                        MemoryRecords.readableRecords(slice.copy()).batches()) {
+                    Optional<Record> first = batch.isControlBatch() ? Optional.empty() : firstFrom(batch, position);
+                    if (first.isPresent()) return dueSinceMs(first.get(), dueHeader);
+                    position = batch.nextOffset();
+                }
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private static Optional<Record> firstFrom(RecordBatch batch, long offset) {
+        try (var records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
+            while (records.hasNext()) {
+                Record record = records.next();
+                if (record.offset() >= offset) return Optional.of(record);
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static OptionalLong dueSinceMs(Record record, Optional<String> dueHeader) {
+        long dueMs = DueTime.NONE;
+        if (dueHeader.isPresent()) {
+            for (Header header : record.headers()) {
+                if (header.key().equals(dueHeader.get()))
+                    dueMs = DueTime.parse(header.value() == null ? null : ByteBuffer.wrap(header.value()));
+            }
+        }
+        long sinceMs = Math.max(record.timestamp(), dueMs);
+        return sinceMs < 0 ? OptionalLong.empty() : OptionalLong.of(sinceMs);
+    }
+}

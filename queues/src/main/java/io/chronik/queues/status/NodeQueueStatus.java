@@ -1,0 +1,69 @@
+package io.chronik.queues.status;
+
+import io.chronik.queues.runtime.PartitionStatus;
+import io.chronik.queues.runtime.SharePartitions;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.net.ClientRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// The parts of this package on one node. Thread-safe; the methods block.
+final class NodeQueueStatus {
+    private static final int LANES_WAIT_MS = 1_000;
+
+    private final Supplier<Optional<SharePartitions>> runtimeIfUsed;
+    private final PeerLeaders leaders;
+    private final QueueStatusReader reader;
+    private final QueueMonitor monitor;
+    private final Outcomes outcomes = new Outcomes();
+
+    NodeQueueStatus(
+            ClusterContext cluster,
+            Supplier<SharePartitions> runtime,
+            Supplier<Optional<SharePartitions>> runtimeIfUsed) {
+        this.runtimeIfUsed = runtimeIfUsed;
+        OldestRecords oldest = new OldestRecords(
+                id -> cluster.replicas().find(id).map(replica -> replica.view().log()));
+        LedQueues led = new LedQueues(cluster.metadata()::image, runtime, oldest);
+        this.leaders = new PeerLeaders(cluster.nodeId(), led, cluster.peers());
+        this.reader = new QueueStatusReader(cluster.metadata()::image, leaders);
+        this.monitor = new QueueMonitor(before -> CoordinatedGroups.of(cluster, before), reader);
+    }
+
+    ExtensionService<?, ?> service() {
+        return new QueueStatusService(reader);
+    }
+
+    void respondToPeer(ClientRequest request) {
+        leaders.respond(request);
+    }
+
+    void collect(MetricFamilies families) {
+        QueueMetrics.collect(families, monitor.report(), countOutcomes());
+    }
+
+    /// One scrape at a time, because totals that are older than the last ones would look like a reload.
+    private synchronized Map<String, long[]> countOutcomes() {
+        return loaded().map(outcomes::update).orElse(Map.of());
+    }
+
+    List<String> findings() {
+        return QueueFindings.of(loaded().orElse(List.of()));
+    }
+
+    /// Empty if the runtime is too busy to respond.
+    private Optional<List<PartitionStatus>> loaded() {
+        Optional<SharePartitions> runtime = runtimeIfUsed.get();
+        if (runtime.isEmpty()) return Optional.of(List.of());
+        return runtime.get()
+                .loaded()
+                .thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), LANES_WAIT_MS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,58 @@
+package io.chronik.queues.status;
+
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.runtime.PartitionStatus;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// The age of a share partition's oldest unfinished record. It remembers the records that it has read, so a queue that
+/// stands still costs no further read. Thread-safe.
+final class OldestRecords {
+    /// At this size, all are forgotten.
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private record Position(TopicIdPartition partition, long offset, Optional<String> dueHeader) {}
+
+    private final Function<TopicIdPartition, Optional<LogView>> logs;
+    private final Map<Position, Long> dueSinceMs = new ConcurrentHashMap<>();
+
+    OldestRecords(Function<TopicIdPartition, Optional<LogView>> logs) {
+        this.logs = logs;
+    }
+
+    /// 0 if no unfinished record is due, and empty if the record cannot be read. Blocks if `mayReadDisk`.
+    Optional<Long> ageMs(PartitionStatus status, long nowMs, boolean mayReadDisk) {
+        long offset = status.queue().oldestDueOffset();
+        if (offset < 0) return Optional.of(0L);
+        QueueSettings.Delay delay = status.config().settings().delay();
+        var position = new Position(
+                status.partition(), offset, delay.enabled() ? Optional.of(delay.header()) : Optional.empty());
+        Optional<Long> sinceMs = Optional.ofNullable(dueSinceMs.get(position));
+        if (sinceMs.isEmpty() && mayReadDisk) sinceMs = read(position, status.endOffset());
+        return sinceMs.map(since -> Math.max(0, nowMs - since));
+    }
+
+    private Optional<Long> read(Position position, long endOffset) {
+        LogView log = logs.apply(position.partition).orElse(null);
+        if (log == null) return Optional.empty();
+        OptionalLong sinceMs;
+        try {
+            sinceMs = DueSince.ofFirstRecord(log, position.offset, endOffset, position.dueHeader);
+        } catch (IOException | LogDamaged | LogFailure | KafkaException reportedByFetches) {
+            return Optional.empty();
+        }
+        if (sinceMs.isEmpty()) return Optional.empty();
+        if (dueSinceMs.size() >= MAX_REMEMBERED) dueSinceMs.clear();
+        if (sinceMs.getAsLong() != DueSince.NEVER) dueSinceMs.put(position, sinceMs.getAsLong());
+        return Optional.of(sinceMs.getAsLong());
+    }
+}

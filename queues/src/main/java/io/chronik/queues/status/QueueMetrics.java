@@ -1,0 +1,93 @@
+package io.chronik.queues.status;
+
+import io.chronik.admin.share.QueueCounts;
+import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.metrics.MetricFamilies.Family;
+import java.util.Map;
+
+/// The Prometheus metrics of share groups.
+final class QueueMetrics {
+    private static final double MS_PER_SECOND = 1_000;
+
+    private QueueMetrics() {}
+
+    static void collectNothing(MetricFamilies families) {
+        collect(families, QueueMonitor.Report.NONE, Map.of());
+    }
+
+    /// `outcomes` are those of [Outcomes#update].
+    static void collect(MetricFamilies families, QueueMonitor.Report report, Map<String, long[]> outcomes) {
+        Family members = families.gauge("chronik_share_members", "Members of the share group.", "group");
+        report.members().forEach((group, count) -> members.add(count, group));
+        Family omitted = families.gauge(
+                "chronik_share_omitted_queues",
+                "Pairs of share group and topic that have no series, because this node coordinates too many.");
+        if (!report.members().isEmpty()) omitted.add(report.omitted());
+        collectQueues(families, report);
+        Family counts = families.counter(
+                "chronik_share_outcomes",
+                "Records of the partitions that this node leads, by outcome: delivered, accepted, released, rejected,"
+                        + " lock_expired, dead_lettered, discarded (given up without a dead-letter topic),"
+                        + " removed_by_retention or invalid_due_time.",
+                "group",
+                "outcome");
+        outcomes.entrySet().stream().limit(QueueMonitor.MAX_GROUPS).forEach(group -> {
+            for (int i = 0; i < Outcomes.KINDS.size(); i++)
+                counts.add(
+                        group.getValue()[i],
+                        group.getKey(),
+                        Outcomes.KINDS.get(i).name());
+        });
+    }
+
+    private static void collectQueues(MetricFamilies families, QueueMonitor.Report report) {
+        Family records = families.gauge(
+                "chronik_share_records",
+                "Records of the share group, by state: waiting, in_flight, backing_off, delayed, blocked_by_key,"
+                        + " dead_lettering or dead (given up, even if redriven since).",
+                "group",
+                "topic",
+                "state");
+        Family lag = families.gauge(
+                "chronik_share_lag",
+                "Unfinished records of the share group, including delayed ones.",
+                "group",
+                "topic");
+        Family age = families.gauge(
+                "chronik_share_oldest_record_age_seconds",
+                "How long the share group's oldest unfinished record has been due.",
+                "group",
+                "topic");
+        Family stalled = families.gauge(
+                "chronik_share_stalled_partitions",
+                "Partitions in which the share group is stalled. There is a series only for a reason that applies.",
+                "group",
+                "topic",
+                "reason");
+        Family unavailable = families.gauge(
+                "chronik_share_unavailable_partitions",
+                "Partitions whose leader did not report the share group's state.",
+                "group",
+                "topic");
+        for (QueueSummary queue : report.queues()) {
+            queue.records().ifPresent(counts -> {
+                lag.add(counts.unfinished(), queue.group(), queue.topic());
+                byState(counts).forEach((state, count) -> records.add(count, queue.group(), queue.topic(), state));
+            });
+            queue.oldestAgeMs().ifPresent(ageMs -> age.add(ageMs / MS_PER_SECOND, queue.group(), queue.topic()));
+            queue.stalled().forEach((reason, count) -> stalled.add(count, queue.group(), queue.topic(), reason));
+            unavailable.add(queue.unavailable(), queue.group(), queue.topic());
+        }
+    }
+
+    private static Map<String, Long> byState(QueueCounts counts) {
+        return Map.of(
+                "waiting", counts.waiting(),
+                "in_flight", counts.inFlight(),
+                "backing_off", counts.backingOff(),
+                "delayed", counts.delayed(),
+                "blocked_by_key", counts.blockedByKey(),
+                "dead_lettering", counts.deadLettering(),
+                "dead", counts.dead());
+    }
+}

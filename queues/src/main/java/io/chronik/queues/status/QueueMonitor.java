@@ -1,0 +1,54 @@
+package io.chronik.queues.status;
+
+import io.chronik.admin.share.QueuePartition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Reads the state of this node's share groups for a scrape. Each group is reported by its coordinator, so it has
+/// figures also while no consumer runs. Thread-safe.
+final class QueueMonitor {
+    /// These bound the series of a scrape, and the work for it.
+    static final int MAX_GROUPS = 1_000;
+
+    static final int MAX_QUEUES = 1_000;
+    static final int MAX_PARTITIONS = 20_000;
+
+    private final UnaryOperator<CoordinatedGroups> groups;
+    private final QueueStatusReader reader;
+    private volatile CoordinatedGroups last = CoordinatedGroups.NONE;
+
+    /// @param omitted the pairs of group and topic that are beyond the bounds
+    record Report(Map<String, Integer> members, List<QueueSummary> queues, int omitted) {
+        static final Report NONE = new Report(Map.of(), List.of(), 0);
+    }
+
+    /// `groups` is given its previous result.
+    QueueMonitor(UnaryOperator<CoordinatedGroups> groups, QueueStatusReader reader) {
+        this.groups = groups;
+        this.reader = reader;
+    }
+
+    /// Blocks.
+    Report report() {
+        CoordinatedGroups current = groups.apply(last);
+        last = current;
+        Map<List<String>, List<QueuePartition>> queues = current.partitions().stream()
+                .collect(Collectors.groupingBy(
+                        id -> List.of(id.group(), id.topic()), LinkedHashMap::new, Collectors.toList()));
+        List<QueuePartition> reported = new ArrayList<>();
+        int count = 0;
+        for (List<QueuePartition> queue : queues.values()) {
+            if (count == MAX_QUEUES || reported.size() + queue.size() > MAX_PARTITIONS) continue;
+            reported.addAll(queue);
+            count++;
+        }
+        Map<String, Integer> members = current.members().entrySet().stream()
+                .limit(MAX_GROUPS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return new Report(members, QueueSummary.of(reported, reader.read(reported, 0)), queues.size() - count);
+    }
+}

@@ -1,0 +1,43 @@
+package io.chronik.queues.status;
+
+import io.chronik.admin.share.QueueStatusRequest;
+import io.chronik.base.Lazy;
+import io.chronik.queues.runtime.SharePartitions;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.internals.Topic;
+
+/// Adds the status of queues, their metrics and their health findings to a node. Nothing else of this package is built
+/// until a client asks for a status, or the cluster has a share group.
+public final class QueueStatusWiring {
+    private QueueStatusWiring() {}
+
+    /// `runtime` builds the runtime if need be, and `runtimeIfUsed` does not.
+    public static void install(
+            ClusterContext cluster,
+            Supplier<SharePartitions> runtime,
+            Supplier<Optional<SharePartitions>> runtimeIfUsed) {
+        Lazy<NodeQueueStatus> status = new Lazy<>(() -> new NodeQueueStatus(cluster, runtime, runtimeIfUsed));
+        Extensions.serve(cluster, QueueStatusRequest.TAG, () -> status.get().service());
+        cluster.apis()
+                .addInterBrokerExtension(
+                        QueueStatusRequest.TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> status.get().respondToPeer(request))));
+        cluster.node().metrics().register(families -> {
+            if (hasShareGroups(cluster)) status.get().collect(families);
+            else QueueMetrics.collectNothing(families);
+        });
+        cluster.node().health().add(() -> hasShareGroups(cluster) ? status.get().findings() : List.of());
+    }
+
+    private static boolean hasShareGroups(ClusterContext cluster) {
+        return cluster.metadata()
+                .image()
+                .topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                .isPresent();
+    }
+}

@@ -1,0 +1,34 @@
+package io.chronik.queues.status;
+
+import io.chronik.log.TestLogs;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.runtime.PartitionStatus;
+import io.chronik.queues.runtime.QueueConfig;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// Builds the runtime's status of a share partition.
+final class Statuses {
+    private Statuses() {}
+
+    static PartitionStatus stalled(String group, QueueStatus.Stall stall, long waiting, long unread) {
+        return of(group, TestLogs.ID, queue(stall, waiting, unread, 0));
+    }
+
+    static PartitionStatus accepted(int partition, long count) {
+        var id = new TopicIdPartition(TestLogs.ID.topicId(), partition, "orders");
+        return of("workers", id, queue(QueueStatus.Stall.NONE, 0, 0, count));
+    }
+
+    private static QueueStatus queue(QueueStatus.Stall stall, long waiting, long unread, long accepted) {
+        var totals = new QueueStatus.Totals(accepted, accepted, 0, 0, 0, 0, 0, 0, 0, 0, -1);
+        return new QueueStatus(0, 0, 0, waiting, unread, 0, 0, 0, 0, 0, 0, -1, false, stall, List.of(), totals);
+    }
+
+    private static PartitionStatus of(String group, TopicIdPartition id, QueueStatus queue) {
+        return new PartitionStatus(
+                group, id, 100, new QueueConfig(QueueSettings.DEFAULTS, false, "latest"), queue, 0, Optional.empty());
+    }
+}
