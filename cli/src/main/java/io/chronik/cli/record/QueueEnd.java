@@ -54,13 +54,20 @@ final class QueueEnd implements ShareConsumeLoop.End {
         boolean allDrained = true;
         for (Map.Entry<TopicPartition, Long> end : endOffsets.entrySet()) {
             ShareGroupDetails.Row row = rows.get(end.getKey());
-            if (row != null && row.startOffset() != null && row.startOffset() >= end.getValue()) continue;
+            if (row != null && isFinishedBelow(end.getValue(), row)) continue;
             allFinished = false;
             allDrained &= row != null && isDrained(row);
             if (row != null) report(end.getKey(), row);
         }
         wasDrained = allDrained;
-        return allFinished;
+        return allFinished && !pollWasEmpty;
+    }
+
+    /// Redriven records lie below the start offset. They show as more waiting records than have arrived since.
+    private static boolean isFinishedBelow(long endOffset, ShareGroupDetails.Row row) {
+        if (row.startOffset() == null || row.startOffset() < endOffset) return false;
+        QueueCounts records = row.records();
+        return records == null || row.logEndOffset() == null || records.waiting() <= row.logEndOffset() - endOffset;
     }
 
     private static boolean isDrained(ShareGroupDetails.Row row) {

@@ -15,6 +15,7 @@ class QueueEndTest {
     private final List<String> warnings = new ArrayList<>();
     private List<Row> rows = List.of();
     private long nowMs;
+    private long logEndOffset = 10;
     private final QueueEnd end =
             new QueueEnd(Map.of(new TopicPartition("jobs", 0), 10L), () -> rows, () -> nowMs, warnings::add);
 
@@ -41,10 +42,18 @@ class QueueEndTest {
 
     @Test
     void recordsThatKeepArrivingDoNotKeepTheCommandRunning() {
+        logEndOffset = 60;
         rows = row(10, 50, new QueueCounts(50, 0, 0, 0, 0, 0, 0), null);
         nowMs += 1_000;
 
         assertThat(end.isReached(false)).isTrue();
+    }
+
+    @Test
+    void redrivenRecordsKeepTheCommandRunning() {
+        rows = row(10, 3, new QueueCounts(3, 0, 0, 0, 0, 0, 3), null);
+
+        assertThat(endsAfterTwoEmptyPolls()).isFalse();
     }
 
     @Test
@@ -69,7 +78,8 @@ class QueueEndTest {
         return afterOne || end.isReached(true);
     }
 
-    private static List<Row> row(long startOffset, long lag, @Nullable QueueCounts records, @Nullable String stall) {
-        return List.of(new Row("jobs", 0, startOffset, null, lag, null, records, List.of(), stall, null, List.of()));
+    private List<Row> row(long startOffset, long lag, @Nullable QueueCounts records, @Nullable String stall) {
+        return List.of(
+                new Row("jobs", 0, startOffset, logEndOffset, lag, null, records, List.of(), stall, null, List.of()));
     }
 }
