@@ -44,6 +44,12 @@ final class Dashboard {
                     "CPU usage in cores",
                     "short",
                     "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"),
+            new Query("Queued records", "short", "sum by (group, state) (chronik_share_records{})"),
+            new Query("Oldest queued record", "s", "max by (group) (chronik_share_oldest_record_age_seconds{})"),
+            new Query(
+                    "Queue outcomes",
+                    "cps",
+                    "sum by (group, outcome) (rate(chronik_share_outcomes_total{}[$__rate_interval]))"),
             new Query("Link lag in records", "short", "sum by (link) (chronik_link_lag_records{})"),
             new Query("Link lag in time", "s", "max by (link) (chronik_link_lag_seconds{})"),
             new Query(

@@ -86,7 +86,7 @@ class ConsoleRoutesTest {
                         .matcher(chronik("generate grafana-dashboard"))
                         .results()
                         .map(name -> name.group())
-                        .filter(name -> !name.startsWith("chronik_link_"))) // This node has no link.
+                        .filter(name -> !name.matches("chronik_(link|share)_.*"))) // This node has neither.
                 .hasSizeGreaterThan(10)
                 .allMatch(metrics()::contains);
 
