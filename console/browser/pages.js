@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
 import { testLinkPages } from "./link-pages.js";
+import { testQueuePages } from "./queue-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
 import { testStreamsPages } from "./streams-pages.js";
@@ -13,6 +14,7 @@ import { testStreamsPages } from "./streams-pages.js";
 const SETTINGS = [
   "offsets.topic.num.partitions=3",
   "transaction.state.log.num.partitions=3",
+  "share.coordinator.state.topic.num.partitions=3",
   "group.initial.rebalance.delay.ms=0",
   "group.streams.initial.rebalance.delay.ms=0",
   "broker.session.timeout.ms=9000",
@@ -142,9 +144,12 @@ test("paging continues in both directions, and live records appear by themselves
   await see("Paused");
 });
 
+testQueuePages({ page, dialog, open, see, button, fill, cells, confirm, look });
+
 test("a group is reset with a preview, and that is undone", async () => {
   await open("groups");
   await see("growing");
+  await see("demo-mailer");
   await look("groups");
   await open("topics/demo-orders/groups");
   await see(/^[\d.]+ [kM]B \([\d.]+ [kM]B with replicas\)$/);

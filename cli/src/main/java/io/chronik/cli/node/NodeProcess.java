@@ -103,13 +103,18 @@ public final class NodeProcess {
         Demo prepared = demo;
         if (prepared == null) return;
         try {
-            var _ = prepared.prepareSchemas(warning -> out.println("Note: " + warning));
-            out.flush();
-            prepared.run();
+            var _ = prepared.prepareSchemas(this::note);
+            var _ = prepared.prepareQueue(this::note);
+            prepared.run(this::note);
         } catch (RuntimeException e) {
             out.println("The demo stopped: " + AdminResults.reason(e));
             out.flush();
         }
+    }
+
+    private void note(String warning) {
+        out.println("Note: " + warning);
+        out.flush();
     }
 
     private void banner() {

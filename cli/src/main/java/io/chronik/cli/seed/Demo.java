@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -24,7 +25,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// Runs a [DemoShop]: ten orders per second, one consumer group that keeps up, and one that falls behind.
+/// Runs a [DemoShop]: ten orders per second, one consumer group that keeps up, and one that falls behind. A
+/// [DemoQueue] sends the emails.
 public final class Demo {
     public static final String WHAT =
             "producing to demo-orders, demo-payments and demo-customers; the consumer group demo-billing"
@@ -36,10 +38,15 @@ public final class Demo {
     /// The slow group consumes one order for every this many that are produced.
     private static final int SALES_PER_BILL = 2;
 
+    private static final int SALES_PER_EMAIL = 5;
+    private static final int PAST_EMAILS = 50;
+    private static final Map<String, String> ONE_HOUR = Map.of("retention.ms", "3600000", "segment.ms", "600000");
+
     private final Map<String, Object> properties;
     private final DemoShop shop = new DemoShop(new Random());
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private boolean hasQueue;
 
     /// `properties` are Kafka client properties.
     public Demo(Map<String, Object> properties) {
@@ -48,12 +55,11 @@ public final class Demo {
 
     /// Creates the topics with five minutes of history, unless they exist.
     public void prepare() {
-        Map<String, String> hour = Map.of("retention.ms", "3600000", "segment.ms", "600000");
         try (Admin admin = Admin.create(properties);
                 var producer = producer()) {
             Seed.create(admin, topic(DemoShop.CUSTOMERS, 1, Map.of("cleanup.policy", "compact")));
-            Seed.create(admin, topic(DemoShop.PAYMENTS, 3, hour));
-            if (!Seed.create(admin, topic(DemoShop.ORDERS, 3, hour))) return;
+            Seed.create(admin, topic(DemoShop.PAYMENTS, 3, ONE_HOUR));
+            if (!Seed.create(admin, topic(DemoShop.ORDERS, 3, ONE_HOUR))) return;
             long beginMs = System.currentTimeMillis() - PAST_SALES * SALE_MS;
             List<ProducerRecord<String, String>> past = new ArrayList<>(shop.customers(beginMs));
             for (int sale = 0; sale < PAST_SALES; sale++) past.addAll(shop.sale(beginMs + sale * SALE_MS));
@@ -80,9 +86,32 @@ public final class Demo {
         }
     }
 
-    /// Runs until [#stop] is called or the cluster returns an error.
-    public void run() {
+    /// Sets up the queue, and returns the names of its topics. If the cluster cannot run it, `warnings` gets the reason
+    /// and the demo goes on without it.
+    public List<String> prepareQueue(Consumer<String> warnings) {
+        try (Admin admin = Admin.create(properties);
+                var producer = producer()) {
+            if (DemoQueue.prepare(admin, ONE_HOUR)) {
+                long nowMs = System.currentTimeMillis();
+                send(
+                        producer,
+                        LongStream.range(0, PAST_EMAILS)
+                                .mapToObj(n -> DemoQueue.email(n, nowMs))
+                                .toList());
+            }
+            hasQueue = true;
+            return List.of(DemoQueue.EMAILS, DemoQueue.DEAD_LETTERS);
+        } catch (Failure e) {
+            warnings.accept("the demo has no queue: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    /// Runs until [#stop] is called or the cluster returns an error. If only the queue fails, `warnings` gets the
+    /// reason.
+    public void run(Consumer<String> warnings) {
         try (var producer = producer();
+                DemoQueue queue = hasQueue ? new DemoQueue(properties, warnings) : null;
                 var shipping = consumer("demo-shipping", 500);
                 var billing = consumer("demo-billing", 1)) {
             for (long sale = 0;
@@ -91,6 +120,10 @@ public final class Demo {
                 send(producer, shop.sale(System.currentTimeMillis()));
                 shipping.poll(Duration.ZERO);
                 if (sale % SALES_PER_BILL == 0) billing.poll(Duration.ZERO);
+                if (queue == null) continue;
+                if (sale % SALES_PER_EMAIL == 0)
+                    send(producer, List.of(DemoQueue.email(sale / SALES_PER_EMAIL, System.currentTimeMillis())));
+                queue.work();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

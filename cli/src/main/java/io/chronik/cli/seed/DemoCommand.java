@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
         description = {
             "Fill a cluster with demo data.",
             "Creates topics with a shop's orders, keeps producing to them, and runs a consumer group that falls"
-                    + " behind. Three more topics show Avro, Protobuf and JSON Schema. All names start with demo-."
+                    + " behind. Three more topics show Avro, Protobuf and JSON Schema. The share group demo-mailer"
+                    + " works on a queue with retries, delays and dead letters. All names start with demo- or"
+                    + " dlq.demo-."
         },
         footer = {
             "",
@@ -33,6 +35,7 @@ public final class DemoCommand extends ClientCommand {
         demo.prepare();
         List<String> topics = new ArrayList<>(List.of(DemoShop.ORDERS, DemoShop.PAYMENTS, DemoShop.CUSTOMERS));
         topics.addAll(demo.prepareSchemas(output::warn));
+        topics.addAll(demo.prepareQueue(output::warn));
         output.show(
                 Map.of("topics", topics),
                 out -> out.println(
@@ -41,7 +44,7 @@ public final class DemoCommand extends ClientCommand {
                                 : Demo.WHAT + ". Press Ctrl-C to stop."));
         if (once) return 0;
         Runtime.getRuntime().addShutdownHook(new Thread(demo::stop));
-        demo.run();
+        demo.run(output::warn);
         return 0;
     }
 }
