@@ -4,6 +4,7 @@ import io.chronik.it.wire.ShareGroupRequests;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -46,8 +47,12 @@ final class ShareGroupSamples {
                         "of all topics",
                         (_, _) -> ShareGroupRequests.describeOffsets(List.of(GROUP), List.of())),
                 Sample.of(
-                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
-                        (_, _) -> ShareGroupRequests.deleteOffsets(GROUP, Fixtures.TOPICS)),
+                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS, (world, version) -> {
+ var request = ShareGroupRequests.deleteOffsets(GROUP, Fixtures.TOPICS);
+ // Otherwise the response would depend on which client is first.
+ world.administrator().call(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, version, request, DeleteShareGroupOffsetsResponseData.class);
+ return request;
+}),
                 Sample.of(
                         ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                         (world, _) -> ShareGroupRequests.initializeState(GROUP, world.id("hidden"), 9, 0)),
