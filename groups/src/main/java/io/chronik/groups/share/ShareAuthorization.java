@@ -3,6 +3,8 @@ package io.chronik.groups.share;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
 import io.chronik.server.authorization.ClientPermissions;
@@ -14,6 +16,7 @@ import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
@@ -172,16 +175,26 @@ public final class ShareAuthorization {
                 ShareChanges.READER,
                 PermissionCheck.wholeRequest(
                         READ, request -> READ.on(request.data().groupId())),
-                PermissionCheck.eachPart(
-                        List.of(READ_TOPIC),
-                        AlterShareGroupOffsetsRequestData::topics,
-                        (topic, _) -> READ_TOPIC.on(topic.topicName()),
-                        true,
-                        (AlterShareGroupOffsetsResponseData response,
-                                List<Rejected<AlterShareGroupOffsetsRequestTopic>> rejections) -> {
-                            if (response.errorCode() == Errors.NONE.code())
-                                response.responses().addAll(toResponses(rejections, ShareAuthorization::notAltered));
-                        }));
+                new PermissionCheck<>(
+                        List.of(new Requirement(READ_TOPIC, WhenDenied.REJECT_PART)),
+                        ShareAuthorization::checkAlteredTopics));
+    }
+
+    private static void checkAlteredTopics(
+            AuthorizedRequest<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> request) {
+        var denied = PermissionCheck.removeDenied(
+                request.data().topics(), (topic, _) -> READ_TOPIC.on(topic.topicName()), request);
+        ClusterImage image = request.topics().image().get();
+        request.editResponse(response -> {
+            if (response.errorCode() != Errors.NONE.code()) return;
+            response.responses()
+                    .addAll(toResponses(
+                            denied,
+                            (topic, error) -> notAltered(topic, error)
+                                    .setTopicId(image.topic(topic.topicName())
+                                            .map(TopicImage::id)
+                                            .orElse(Uuid.ZERO_UUID))));
+        });
     }
 
     private static AlterShareGroupOffsetsResponseTopic notAltered(

@@ -11,10 +11,12 @@ import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.Results;
 import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -136,6 +138,9 @@ public final class ShareGroupApis implements ApiHandler {
                                                 partition.partitionIndex(), Errors.UNKNOWN_TOPIC_OR_PARTITION));
                         }
                     }
+                    // As in Kafka, unknown topics come first.
+                    altered.responses()
+                            .sort(Comparator.comparing(topic -> !topic.topicId().equals(Uuid.ZERO_UUID)));
                     return new AlterShareGroupOffsetsResponse(altered);
                 });
     }

@@ -46,13 +46,17 @@ final class ShareGroupSamples {
                         ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
                         "of all topics",
                         (_, _) -> ShareGroupRequests.describeOffsets(List.of(GROUP), List.of())),
-                Sample.of(
-                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS, (world, version) -> {
- var request = ShareGroupRequests.deleteOffsets(GROUP, Fixtures.TOPICS);
- // Otherwise the response would depend on which client is first.
- world.administrator().call(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, version, request, DeleteShareGroupOffsetsResponseData.class);
- return request;
-}),
+                Sample.of(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, (world, version) -> {
+                    var request = ShareGroupRequests.deleteOffsets(GROUP, Fixtures.TOPICS);
+                    // Otherwise the response would depend on which client is first.
+                    world.administrator()
+                            .call(
+                                    ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                                    version,
+                                    request,
+                                    DeleteShareGroupOffsetsResponseData.class);
+                    return request;
+                }),
                 Sample.of(
                         ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                         (world, _) -> ShareGroupRequests.initializeState(GROUP, world.id("hidden"), 9, 0)),

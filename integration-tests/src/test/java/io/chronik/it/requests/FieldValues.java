@@ -208,7 +208,13 @@ final class FieldValues {
         if (dice.below(10) == 0) {
             return cluster.groupName(dice.below(Cluster.GROUPS));
         }
+        // A share group has a name of its own, or it would keep the other types from being created.
+        if (isOfShareGroups()) return "shares-" + conversation.consumerGroup();
         return cluster.groupName(consumerProtocol() ? conversation.consumerGroup() : conversation.classicGroup());
+    }
+
+    private boolean isOfShareGroups() {
+        return key.name().contains("SHARE_");
     }
 
     private boolean consumerProtocol() {
@@ -216,7 +222,7 @@ final class FieldValues {
     }
 
     private String member(String struct) {
-        if (ShareRecordValues.isFor(key)) return new ShareRecordValues(dice, conversation).member();
+        if (isOfShareGroups()) return new ShareRecordValues(dice, conversation).member();
         if (struct.equals("assignments") && !conversation.members.isEmpty()) {
             return conversation.members.get(nextMember++ % conversation.members.size());
         }
@@ -251,7 +257,9 @@ final class FieldValues {
             case "timestamp" -> dice.number(-1L, -2L, -3L, -4L, -5L, 0L, 1_700_000_000_000L);
             case "generation_id" -> conversation.generation;
             case "generation_id_or_member_epoch" -> conversation.generation;
-            case "member_epoch" -> consumerProtocol() ? memberEpoch() : -1;
+            case "member_epoch" ->
+                isOfShareGroups() ? dice.number(0, 0, 2, 3, -1, -1) : consumerProtocol() ? memberEpoch() : -1;
+            case "state_epoch", "start_offset", "delivery_state", "delivery_count" -> dice.below(5);
             case "producer_id" -> dice.below(4) == 0 ? conversation.producerId : -1;
             case "producer_epoch" -> -1;
             case "resource_type" -> configs.resourceType();

@@ -1,13 +1,7 @@
 package io.chronik.it.requests;
 
-import org.apache.kafka.common.protocol.ApiKeys;
-
 /// The values that let a generated ShareFetch or ShareAcknowledge get past the checks of its session.
 record ShareRecordValues(RequestRandom dice, Conversation conversation) {
-    static boolean isFor(ApiKeys key) {
-        return key == ApiKeys.SHARE_FETCH || key == ApiKeys.SHARE_ACKNOWLEDGE;
-    }
-
     String member() {
         return "worker-" + conversation.number;
     }

@@ -1,0 +1,116 @@
+package io.chronik.queues;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.AdminResults;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ShareGroupsOnNodesTest {
+    @Test
+    void lagAndResetsReachALeaderOnAnotherNode(@TempDir Path directory) {
+        try (QueueCluster cluster = new QueueCluster(directory, 2)) {
+            // One of the two is not on the node of the coordinators.
+            for (int leader = 1; leader <= 2; leader++) {
+                // Given a group that has accepted its first records
+                String name = "jobs-" + leader;
+                cluster.createQueue(name, List.of(leader));
+                cluster.produce(name, 10, 1);
+                QueueCluster.eventually(
+                        () -> assertThat(offsets(cluster, name).lag()).contains(10L));
+                assertThat(firstOffset(cluster, name)).isZero();
+                // When
+                QueueCluster.eventually(() -> assertThat(cluster.admin
+                                .alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 7L))
+                                .all())
+                        .succeedsWithin(Duration.ofSeconds(30)));
+                // Then
+                QueueCluster.eventually(
+                        () -> assertThat(offsets(cluster, name).lag()).contains(3L));
+                assertThat(firstOffset(cluster, name)).isEqualTo(7);
+            }
+        }
+    }
+
+    @Test
+    void theStateTopicIsProtectedAndADeadLetterTopicNeedsWrite(@TempDir Path directory) throws Exception {
+        try (QueueCluster cluster = new QueueCluster(
+                directory,
+                1,
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found=true")) {
+            // Given
+            cluster.createQueue("jobs", List.of(1));
+            AdminResults.await(cluster.admin
+                    .createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, "dlq.theirs", PatternType.LITERAL),
+                            new AccessControlEntry("User:other", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
+                    .all());
+            // Then
+            assertThatThrownBy(() -> setDeadLetterTopic(cluster, "dlq.theirs"))
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+            setDeadLetterTopic(cluster, "dlq.ours");
+            assertThatThrownBy(() -> cluster.admin
+                            .deleteTopics(List.of(Topic.SHARE_GROUP_STATE_TOPIC_NAME))
+                            .all()
+                            .get())
+                    .hasMessageContaining("chronik.deletion.protection");
+        }
+    }
+
+    private static void setDeadLetterTopic(QueueCluster cluster, String topic) throws Exception {
+        var change = new AlterConfigOp(
+                new ConfigEntry("errors.deadletterqueue.topic.name", topic), AlterConfigOp.OpType.SET);
+        cluster.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "jobs"), List.of(change)))
+                .all()
+                .get();
+    }
+
+    private static SharePartitionOffsetInfo offsets(QueueCluster cluster, String name) {
+        var listed = cluster.admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()));
+        return requireNonNull(
+                AdminResults.await(listed.partitionsToOffsetInfo(name)).get(new TopicPartition(name, 0)));
+    }
+
+    /// A new consumer accepts what it gets, and leaves.
+    private static long firstOffset(QueueCluster cluster, String name) {
+        Map<String, Object> properties =
+                Map.of("bootstrap.servers", cluster.address, "group.id", name, "fetch.max.wait.ms", 50);
+        List<Long> offsets = new ArrayList<>();
+        try (var consumer =
+                new KafkaShareConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.subscribe(List.of(name));
+            QueueCluster.eventually(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
+                assertThat(offsets).isNotEmpty();
+            });
+            consumer.commitSync();
+        }
+        return offsets.getFirst();
+    }
+}
