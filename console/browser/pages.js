@@ -286,6 +286,19 @@ test("groups of any name open, and their commands keep them one word", async () 
   await look("odd-group");
 });
 
+test("clients are listed with their topics, and their ids stay text", async () => {
+  const cluster = ["-b", process.env.CHRONIK_BOOTSTRAP];
+  execFileSync("kcat", ["-P", ...cluster, "-t", "demo-payments", "-X", `client.id=${MARKUP}`], { input: "{}\n" });
+  await open("clients?topic=demo-payments");
+  await see(/^librdkafka \d/);
+  await look("clients");
+  await page.getByRole("link", { name: MARKUP }).click();
+  await see(`Client ${MARKUP}`);
+  await see("Producer");
+  assert.deepEqual(await cells("Topic").allTextContents(), ["demo-payments"]);
+  await look("client");
+});
+
 test("nodes are drained, and transactions aborted", async () => {
   await open("nodes");
   await button("Drain node 3").click();

@@ -13,6 +13,7 @@ public enum MemoryKind {
     SCHEMAS("schemas", "schemas and subjects", 10, "Delete subjects permanently"),
     PRODUCERS("producers", "idempotent producers", 5, "Reuse producers (idle ones are dropped after 5 minutes)"),
     QUEUES("queues", "share partitions and share sessions", 10, "Run fewer share consumers, or delay fewer records"),
+    CLIENTS("clients", "the list of clients and their metrics", 2, "Subscribe to fewer client metrics"),
     FETCH_SESSIONS("fetch.sessions", "fetch sessions", 3, "Run fewer consumers"),
     INDEXES("indexes", "the indexes of active segments", 4, "Lower segment.bytes");
 
@@ -43,7 +44,7 @@ public enum MemoryKind {
 
     /// False where the node degrades at the limit, and clients see no error.
     public boolean rejectsClients() {
-        return this != FETCH_SESSIONS && this != INDEXES;
+        return this != CLIENTS && this != FETCH_SESSIONS && this != INDEXES;
     }
 
     /// What it counts, as a plural for messages.

@@ -24,6 +24,7 @@ final class Commands {
         commands.put("consume", () -> new io.chronik.cli.record.ConsumeCommand());
         commands.put("group", () -> new io.chronik.cli.group.GroupCommand());
         commands.put("queue", () -> new io.chronik.cli.queue.QueueCommand());
+        commands.put("client", () -> new io.chronik.cli.inventory.ClientsCommand());
         commands.put("schema", () -> new io.chronik.cli.schema.SchemaCommand());
         commands.put("transactions", () -> new io.chronik.cli.transaction.TransactionCommand());
         commands.put("link", () -> new io.chronik.cli.link.LinkCommand());

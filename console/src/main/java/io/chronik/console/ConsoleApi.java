@@ -1,6 +1,7 @@
 package io.chronik.console;
 
 import io.chronik.console.api.BalancingRoutes;
+import io.chronik.console.api.ClientRoutes;
 import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
@@ -52,6 +53,7 @@ final class ConsoleApi {
                         new VersionRoutes(clients).routes(),
                         new SchemaUsageRoutes(clients).routes(),
                         new RegistryConfigRoutes(clients).routes(),
+                        new ClientRoutes(clients).routes(),
                         new TransactionRoutes(clients).routes(),
                         new LinkRoutes(clients).routes(),
                         new SecurityRoutes(clients).routes())

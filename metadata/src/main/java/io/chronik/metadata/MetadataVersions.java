@@ -2,6 +2,7 @@ package io.chronik.metadata;
 
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /// The metadata versions that a release supports. The version increases when a release adds a command, a version of
@@ -46,6 +47,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case SecurityCommand _ -> SECURITY;
             case RecoveryCommand _ -> OPERATIONS;
             case LinkCommand _, TrashCommand _ -> OPERATIONS;
+            case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;
             default -> FIRST;
         };
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /// - `>` for a subcommand;
 /// - `.` for an option without a value, and for `help`, which any command can follow;
 /// - `=a b` for an option with a value, and the values to offer. `@topics`, `@groups`, `@nodes`, `@transactions`,
-///   `@subjects`, `@links` and `@files` stand for names that the script looks up;
+///   `@subjects`, `@links`, `@clients` and `@files` stand for names that the script looks up;
 /// - `~name` for an alias of `name`.
 ///
 /// The words `<1>`, `<2>` and so on stand for the positional argument at that place, and `<*>` for any number of them.
@@ -103,6 +103,7 @@ final class CompletionWords {
             case "SUBJECT" -> "@subjects";
             case "URL|FILE" -> "@files";
             case "GROUP" -> "@groups";
+            case "CLIENT-ID" -> "@clients";
             case "LINK" -> "@links";
             case "ID" -> "@nodes";
             case "TRANSACTIONAL-ID" -> "@transactions";

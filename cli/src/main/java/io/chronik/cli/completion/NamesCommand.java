@@ -2,6 +2,8 @@ package io.chronik.cli.completion;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.client.ClientInfo;
+import io.chronik.admin.client.ClientQuery;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSummary;
@@ -48,6 +50,7 @@ final class NamesCommand implements Callable<Integer> {
         transactions,
         subjects,
         links,
+        clients,
         trash
     }
 
@@ -63,7 +66,7 @@ final class NamesCommand implements Callable<Integer> {
     private final HelpOption help = new HelpOption();
 
     @Parameters(
-            paramLabel = "topics|groups|nodes|transactions|subjects|links|trash",
+            paramLabel = "topics|groups|nodes|transactions|subjects|links|clients|trash",
             description = "The kind of names to print.")
     private Kind kind = Kind.topics;
 
@@ -108,6 +111,7 @@ final class NamesCommand implements Callable<Integer> {
             case trash -> trashed();
             case subjects -> subjects();
             case links -> links();
+            case clients -> clients();
         };
     }
 
@@ -120,6 +124,15 @@ final class NamesCommand implements Callable<Integer> {
     private List<String> links() {
         try (LinkClient links = new LinkClient(connection.clientProperties())) {
             return links.list().stream().map(LinkSummary::name).toList();
+        }
+    }
+
+    private List<String> clients() {
+        try (ExtensionClient cluster = new ExtensionClient(connection.clientProperties())) {
+            return cluster.send(ClientQuery.extension(), ClientQuery.ALL).clients().stream()
+                    .map(ClientInfo::clientId)
+                    .distinct()
+                    .toList();
         }
     }
 

@@ -28,6 +28,7 @@ record Probe(ApiKeys key, Case success, Case refusal) {
         all.addAll(RecordProbes.all());
         all.addAll(TopicProbes.all());
         all.addAll(ConfigProbes.all());
+        all.addAll(TelemetryProbes.all());
         all.addAll(GroupProbes.all());
         all.addAll(ShareGroupProbes.all());
         all.addAll(ShareStateProbes.all());

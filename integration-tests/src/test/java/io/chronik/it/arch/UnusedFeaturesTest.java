@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas)|org\\.apache\\.avro|com\\.squareup"
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|telemetry)|org\\.apache\\.avro|com\\.squareup"
                     + "|com\\.google\\.protobuf|com\\.networknt|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
@@ -48,6 +48,7 @@ class UnusedFeaturesTest {
                             "io.chronik.links.LinksFeature",
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",
+                            "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
@@ -57,6 +58,7 @@ class UnusedFeaturesTest {
                             "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.registry.store.RegistryView",
                             "io.chronik.registry.validation.ValidationThreads",
+                            "io.chronik.telemetry.NodeTelemetry",
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");

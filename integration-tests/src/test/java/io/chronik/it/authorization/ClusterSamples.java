@@ -39,9 +39,11 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -155,6 +157,10 @@ final class ClusterSamples {
                                 : new ApiVersionsRequestData()
                                         .setClientSoftwareName("test")
                                         .setClientSoftwareVersion("1")),
+                Sample.of(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, (_, _) -> new GetTelemetrySubscriptionsRequestData()),
+                Sample.of(
+                        ApiKeys.PUSH_TELEMETRY,
+                        (_, _) -> new PushTelemetryRequestData().setClientInstanceId(Uuid.randomUuid())),
                 Sample.of(ApiKeys.SASL_HANDSHAKE, (_, _) -> new SaslHandshakeRequestData().setMechanism("PLAIN")),
                 Sample.of(ApiKeys.SASL_AUTHENTICATE, (_, _) -> new SaslAuthenticateRequestData()),
                 Sample.of(

@@ -52,8 +52,10 @@ final class ConfigValues {
 
     private static final List<Setting> LOGGER = List.of(new Setting("org.apache.kafka", "INFO", "WARN", "LOUD"));
 
-    private static final List<Setting> METRICS =
-            List.of(new Setting("interval.ms", "300000", "1"), new Setting("metrics", "", "*"));
+    private static final List<Setting> METRICS = List.of(
+            new Setting("interval.ms", "300000", "1"),
+            new Setting("metrics", "", "*"),
+            new Setting("match", "client_id=.*", "client_id=(", "x"));
 
     private final RequestRandom dice;
     private final Cluster cluster;

@@ -2,6 +2,7 @@ package io.chronik.it.requests;
 
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 
 /// What one client remembers, so that its requests build on each other: a fetch session, a producer id with its
 /// sequences, a membership in a classic group and one in a consumer group. Owned by its connection's thread.
@@ -23,6 +24,9 @@ final class Conversation {
 
     String consumerMember = "";
     int memberEpoch;
+
+    Uuid instanceId = Uuid.ZERO_UUID;
+    int subscriptionId;
 
     Conversation(int number) {
         this.number = number;

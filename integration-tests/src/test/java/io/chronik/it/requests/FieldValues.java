@@ -147,6 +147,7 @@ final class FieldValues {
 
     private Uuid uuid(String field) {
         return switch (field) {
+            case "client_instance_id" -> dice.below(4) == 0 ? Uuid.ZERO_UUID : conversation.instanceId;
             case "topic_id" -> named() ? Uuid.ZERO_UUID : cluster.topicId(topic);
             default -> Uuid.ZERO_UUID;
         };
@@ -262,6 +263,8 @@ final class FieldValues {
             case "state_epoch", "start_offset", "delivery_state", "delivery_count" -> dice.below(5);
             case "producer_id" -> dice.below(4) == 0 ? conversation.producerId : -1;
             case "producer_epoch" -> -1;
+            case "subscription_id" -> conversation.subscriptionId;
+            case "compression_type" -> dice.below(5);
             case "resource_type" -> configs.resourceType();
             case "resource_types" -> dice.number(2, 4, 8, 16, 32);
             case "config_operation" -> dice.number(0, 0, 0, 1, 2, 3);

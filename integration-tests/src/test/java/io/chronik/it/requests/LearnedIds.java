@@ -5,6 +5,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
@@ -39,6 +40,10 @@ record LearnedIds(Cluster cluster, Conversation conversation) {
                         .forEach(topic -> topic.partitions()
                                 .forEach(partition -> cluster.onEnd(
                                         cluster.topic(topic.name()), partition.partitionIndex(), partition.offset())));
+            case GetTelemetrySubscriptionsResponseData subscription -> {
+                conversation.instanceId = subscription.clientInstanceId();
+                conversation.subscriptionId = subscription.subscriptionId();
+            }
             case ProduceResponseData produced -> onProduced(produced);
             case InitProducerIdResponseData producer -> {
                 if (producer.errorCode() == 0) {

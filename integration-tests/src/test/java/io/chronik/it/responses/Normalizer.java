@@ -13,7 +13,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Replaces what must differ between two brokers with placeholders: ids, ports, times and the wording of messages.
-/// Null, empty, zero and negative values are never replaced.
+/// Null, empty and zero values are never replaced, and neither are negative ones apart from a hash.
 ///
 /// @param suffix ends the names of this run. Elements that belong to other runs are removed.
 /// @param variables values that were captured so far, which are replaced by their names
@@ -30,6 +30,7 @@ record Normalizer(ApiKeys api, int port, String suffix, Map<String, JsonNode> va
             "member_id",
             "leader",
             "session_id",
+            "client_instance_id",
             "token_id",
             "hmac",
             "replica_directory_id");
@@ -72,6 +73,7 @@ record Normalizer(ApiKeys api, int port, String suffix, Map<String, JsonNode> va
         if (value.isNull() || value.isBoolean()) return value;
         String text = value.asText();
         if (text.isEmpty() || text.equals(Uuid.ZERO_UUID.toString())) return value;
+        if (field.equals("subscription_id") && value.asInt() != 0) return NODES.textNode("<hash>");
         if (value.isNumber() && value.asDouble() < (field.equals("producer_id") ? 0 : 1)) return value;
         if (IDS.contains(field)) return NODES.textNode(nameOf(value));
         if (field.endsWith("error_message") || field.equals("documentation")) return NODES.textNode("<text>");

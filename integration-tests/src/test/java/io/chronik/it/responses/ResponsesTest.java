@@ -73,6 +73,7 @@ class ResponsesTest {
         try (NodeProcess node = NodeProcess.in(directory)) {
             Broker broker = new Broker(node.port(), Ports.free(1));
             settings.forEach(node::set);
+            node.set("chronik.telemetry.default.enable", "false"); // Kafka has no default subscription.
             node.set(
                             "listeners",
                             "PLAINTEXT://127.0.0.1:%d,SASL_PLAINTEXT://127.0.0.1:%d"

@@ -44,6 +44,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
             "share-groups",
             "share-records",
             "streams",
+            "telemetry",
             "broker-configs");
 
     private static final Pattern SCENARIO = Pattern.compile("## (.*?)(?: \\((SASL)?,? ?(\\d+-\\d+)?\\))?");

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 ///
 ///     magic 8 bytes | version int32 | compatible int32 | (blockLength int32 | block)*     a block begins with the
 ///     uncompressed length as an unsigned varint; without the magic the whole is one block.
-final class SnappyFraming {
+public final class SnappyFraming {
     private static final long MAGIC = 0x82534e4150505900L;
     private static final int MAGIC_FIRST_INT = (int) (MAGIC >>> 32);
     private static final int HEADER_BYTES = 16;
@@ -17,6 +17,16 @@ final class SnappyFraming {
     private static final int MAX_RATIO = 22;
 
     private SnappyFraming() {}
+
+    /// Whether `stream` is well framed, and none of its blocks decompresses to more than `maxBlockBytes`.
+    public static boolean fits(ByteBuffer stream, long maxBlockBytes) {
+        try {
+            check(stream, maxBlockBytes);
+            return true;
+        } catch (MalformedRecords _) {
+            return false;
+        }
+    }
 
     static void check(ByteBuffer records, long maxBlockBytes) {
         ByteBuffer stream = records.duplicate();

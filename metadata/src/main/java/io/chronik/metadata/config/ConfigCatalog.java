@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Every setting that exists, by kind of resource (TOPIC, GROUP, BROKER).
+/// Every setting that exists, by kind of resource (TOPIC, GROUP, BROKER, CLIENT_METRICS).
 public interface ConfigCatalog {
     Optional<ConfigKey> find(ConfigResource.Type type, String name);
 

@@ -50,6 +50,11 @@ public final class EffectiveConfig {
         return inherited(new ConfigResource(ConfigResource.Type.GROUP, id));
     }
 
+    /// All settings of a client metrics subscription, sorted by name.
+    public List<EffectiveSetting> subscription(String name) {
+        return inherited(new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name));
+    }
+
     /// All settings of this node, sorted by name.
     public List<EffectiveSetting> node() {
         List<EffectiveSetting> settings = new ArrayList<>();
@@ -213,7 +218,8 @@ public final class EffectiveConfig {
         return switch (resource.type()) {
             case TOPIC -> ConfigSource.TOPIC_CONFIG;
             case GROUP -> ConfigSource.GROUP_CONFIG;
-            case BROKER, BROKER_LOGGER, CLIENT_METRICS, UNKNOWN ->
+            case CLIENT_METRICS -> ConfigSource.CLIENT_METRICS_CONFIG;
+            case BROKER, BROKER_LOGGER, UNKNOWN ->
                 throw new IllegalArgumentException("nothing is inherited by " + resource);
         };
     }

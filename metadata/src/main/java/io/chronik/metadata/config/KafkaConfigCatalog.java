@@ -83,7 +83,8 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
             case TOPIC -> OfTopics.TABLE;
             case GROUP -> OfGroups.TABLE;
             case BROKER -> OfNodes.TABLE;
-            case BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> Collections.emptySortedMap();
+            case CLIENT_METRICS -> OfSubscriptions.TABLE;
+            case BROKER_LOGGER, UNKNOWN -> Collections.emptySortedMap();
         };
     }
 
@@ -103,6 +104,10 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
 
     private static final class OfGroups {
         static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.loadWithFeatures("group.tsv");
+    }
+
+    private static final class OfSubscriptions {
+        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.load("client-metrics.tsv");
     }
 
     private static final class Internal {

@@ -76,7 +76,7 @@ public final class MetadataCosts {
                 sum(security.credentials().entrySet(), user -> credentials(user.getKey(), user.getValue()))
                         + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()));
             case TOKENS -> sum(security.tokens().values(), MetadataCosts::token);
-            case GROUPS, TRANSACTIONS, SCHEMAS, PRODUCERS, QUEUES, FETCH_SESSIONS, INDEXES -> 0;
+            case GROUPS, TRANSACTIONS, SCHEMAS, PRODUCERS, QUEUES, CLIENTS, FETCH_SESSIONS, INDEXES -> 0;
         };
     }
 

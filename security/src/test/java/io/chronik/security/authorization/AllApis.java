@@ -5,12 +5,14 @@ import io.chronik.groups.api.OffsetAuthorization;
 import io.chronik.groups.share.ShareAuthorization;
 import io.chronik.groups.streams.StreamsAuthorization;
 import io.chronik.security.api.SecurityAuthorization;
+import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.authorization.core.ShareFetchAuthorization;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.transactions.api.TransactionAuthorization;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The authorization table of a node with all built-in features.
 final class AllApis {
@@ -30,6 +32,9 @@ final class AllApis {
                         SecurityAuthorization.all())
                 .flatMap(entries -> entries)
                 .forEach(table::add);
+        // The telemetry module's, whose own tests need this module.
+        table.add(ApiAuthorization.of(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS));
+        table.add(ApiAuthorization.of(ApiKeys.PUSH_TELEMETRY));
         return table;
     }
 }

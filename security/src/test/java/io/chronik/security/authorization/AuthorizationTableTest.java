@@ -25,8 +25,6 @@ class AuthorizationTableTest {
     /// APIs that Kafka's brokers serve and Chronik does not.
     private static final Set<ApiKeys> NOT_SERVED = EnumSet.of(
             ApiKeys.ALTER_REPLICA_LOG_DIRS,
-            ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
-            ApiKeys.PUSH_TELEMETRY,
             ApiKeys.UNREGISTER_CONTROLLER);
 
     @Test

@@ -31,13 +31,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
-import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.GetTelemetrySubscriptionsRequest;
-import org.apache.kafka.common.requests.GetTelemetrySubscriptionsResponse;
+import org.apache.kafka.common.requests.AlterReplicaLogDirsRequest;
+import org.apache.kafka.common.requests.AlterReplicaLogDirsResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,11 +121,11 @@ class FeatureTest {
     void aRequestIsAdvertisedAndItsFirstUseBuildsTheCoordinator() throws IOException {
         try (Node node = start(config(ProbeFeature.SETTING + "=123"), probe("a").contributing());
                 RawClient client = connect(node)) {
-            assertThat(client.ping().apiVersion(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS.id))
+            assertThat(client.ping().apiVersion(ApiKeys.ALTER_REPLICA_LOG_DIRS.id))
                     .isNotNull();
             assertThat(events).doesNotContain("coordinator built", "topic exists");
 
-            assertThat(send(client).pushIntervalMs()).isEqualTo(123);
+            assertThat(send(client).throttleTimeMs()).isEqualTo(123);
 
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(events).contains("topic exists", "load 0"));
@@ -145,7 +145,8 @@ class FeatureTest {
         NodeConfig config = config("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         try (Node node = start(config, probe("a").contributing());
                 RawClient client = connect(node)) {
-            assertThat(send(client).errorCode()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
+            assertThat(new AlterReplicaLogDirsResponse(send(client)).errorCounts())
+                    .containsOnlyKeys(Errors.CLUSTER_AUTHORIZATION_FAILED);
             assertThat(events).doesNotContain("coordinator built");
         }
     }
@@ -199,10 +200,17 @@ class FeatureTest {
         return new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
-    private static GetTelemetrySubscriptionsResponseData send(RawClient client) throws IOException {
-        AbstractRequest request =
-                new GetTelemetrySubscriptionsRequest(new GetTelemetrySubscriptionsRequestData(), (short) 0);
-        return ((GetTelemetrySubscriptionsResponse) client.send(request, 1).receive(request, 1)).data();
+    private static AlterReplicaLogDirsResponseData send(RawClient client) throws IOException {
+        var directory = new AlterReplicaLogDirsRequestData.AlterReplicaLogDir().setPath("/disk");
+        directory
+                .topics()
+                .add(new AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic()
+                        .setName("t")
+                        .setPartitions(List.of(0)));
+        var data = new AlterReplicaLogDirsRequestData();
+        data.dirs().add(directory);
+        AbstractRequest request = new AlterReplicaLogDirsRequest(data, (short) 2);
+        return ((AlterReplicaLogDirsResponse) client.send(request, 1).receive(request, 1)).data();
     }
 
     private static String get(Node node, String path) throws IOException {

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.GetTelemetrySubscriptionsResponse;
+import org.apache.kafka.common.requests.AlterReplicaLogDirsResponse;
 import org.apache.kafka.common.utils.Utils;
 
 /// A feature that makes every kind of contribution, and records what the node does with it.
@@ -84,11 +84,11 @@ final class ProbeFeature implements Feature {
         cluster.apis()
                 .add(
                         ApiAuthorization.of(
-                                ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, PermissionCheck.onCluster(AclOperation.DESCRIBE)),
+                                ApiKeys.ALTER_REPLICA_LOG_DIRS, PermissionCheck.onCluster(AclOperation.DESCRIBE)),
                         request -> {
                             var _ = topic.ready();
-                            request.reply(new GetTelemetrySubscriptionsResponse(
-                                    new GetTelemetrySubscriptionsResponseData().setPushIntervalMs(intervalMs)));
+                            request.reply(new AlterReplicaLogDirsResponse(
+                                    new AlterReplicaLogDirsResponseData().setThrottleTimeMs(intervalMs)));
                         });
     }
 

@@ -31,6 +31,8 @@ public final class SlowRequestOffloader implements RequestInterceptor {
             ApiKeys.SHARE_FETCH,
             ApiKeys.SHARE_ACKNOWLEDGE,
             ApiKeys.OFFSET_COMMIT,
+            ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
+            ApiKeys.PUSH_TELEMETRY,
             ApiKeys.INIT_PRODUCER_ID,
             ApiKeys.ADD_PARTITIONS_TO_TXN,
             ApiKeys.ADD_OFFSETS_TO_TXN,

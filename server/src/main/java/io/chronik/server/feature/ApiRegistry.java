@@ -2,6 +2,7 @@ package io.chronik.server.feature;
 
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ProtocolExtensions;
+import io.chronik.server.api.RequestObserver;
 import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
@@ -20,6 +21,7 @@ public final class ApiRegistry {
     private final Map<Integer, ApiHandler> clientExtensions = new HashMap<>();
     private final Map<Integer, ApiHandler> nodeExtensions = new HashMap<>();
     private BatchCheck.Source batchChecks = BatchCheck.Source.NONE;
+    private RequestObserver observer = RequestObserver.NONE;
     private boolean frozen;
 
     /// The handlers of all features, by API.
@@ -30,7 +32,8 @@ public final class ApiRegistry {
             Map<ApiKeys, ApiHandler> forNodes,
             ProtocolExtensions clientExtensions,
             ProtocolExtensions nodeExtensions,
-            BatchCheck.Source batchChecks) {}
+            BatchCheck.Source batchChecks,
+            RequestObserver observer) {}
 
     public ApiRegistry(AuthorizationTable table) {
         this.table = table;
@@ -78,6 +81,13 @@ public final class ApiRegistry {
         batchChecks = checks;
     }
 
+    /// Watches all requests on the client listeners. Only one feature can do so.
+    public void observeWith(RequestObserver added) {
+        if (frozen) throw new IllegalStateException("an observer must be registered during the install phase");
+        if (!observer.equals(RequestObserver.NONE)) throw new IllegalArgumentException("two observers are registered");
+        observer = added;
+    }
+
     /// Ends registration. The node calls this after the install phase.
     public Handlers freeze() {
         frozen = true;
@@ -86,6 +96,7 @@ public final class ApiRegistry {
                 Collections.unmodifiableMap(forNodes),
                 new ProtocolExtensions(clientExtensions),
                 new ProtocolExtensions(nodeExtensions),
-                batchChecks);
+                batchChecks,
+                observer);
     }
 }

@@ -51,6 +51,13 @@ final class ConnectionSessions {
         memory.add(bytes);
     }
 
+    /// The requests that are waiting get an empty response. Later ones wait as usual.
+    synchronized void endWaits() {
+        List<FetchSession> waiting = List.copyOf(inUse);
+        inUse.clear();
+        waiting.forEach(FetchSession::close);
+    }
+
     /// The connection has closed.
     synchronized void close() {
         closed = true;

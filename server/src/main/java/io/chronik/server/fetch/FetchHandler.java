@@ -126,6 +126,7 @@ public final class FetchHandler implements ApiHandler {
         if (known != null) return known;
         ConnectionSessions added = new ConnectionSessions(sessionMemory);
         byConnection.put(connection.id(), added);
+        connection.onLeaving(added::endWaits);
         connection.onClose(() -> {
             byConnection.remove(connection.id());
             added.close();

@@ -16,6 +16,11 @@ public interface ClientConnection {
 
     InetAddress peer();
 
+    /// 0 if the connection has no socket of its own.
+    default int peerPort() {
+        return 0;
+    }
+
     /// [KafkaPrincipal#ANONYMOUS] until the client has authenticated with a certificate or SASL.
     KafkaPrincipal principal();
 
@@ -43,6 +48,13 @@ public interface ClientConnection {
     default boolean closedByPeer() {
         return true;
     }
+
+    /// The client is shutting down, and waits only for the response to its latest request. Since responses are sent
+    /// in order, long polls before that request should end now. Only the first call has an effect.
+    default void announceLeaving() {}
+
+    /// Runs `event` once at [#announceLeaving], on the caller's thread.
+    default void onLeaving(Runnable event) {}
 
     /// A registered event.
     @FunctionalInterface

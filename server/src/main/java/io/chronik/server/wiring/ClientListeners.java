@@ -29,7 +29,7 @@ record ClientListeners(InstalledNode installed) {
         tls.ofCluster().apply(metadata::image);
 
         Apis apis = installed.apis().forClients(security);
-        RequestHandler requests = aroundRequests.apply(apis);
+        RequestHandler requests = installed.apis().ofFeatures().observer().around(aroundRequests.apply(apis));
         SocketServer server = new SocketServer(
                 resources.loops(),
                 settings(resources.config()),

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.configs;
 
+import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
@@ -64,8 +65,8 @@ public final class ConfigAlteration {
     static ConfigResource resource(byte type, String name) {
         ConfigResource.Type known = ConfigResource.Type.forId(type);
         return switch (known) {
-            case TOPIC, BROKER, GROUP -> new ConfigResource(known, name);
-            case BROKER_LOGGER, CLIENT_METRICS, UNKNOWN ->
+            case TOPIC, BROKER, GROUP, CLIENT_METRICS -> new ConfigResource(known, name);
+            case BROKER_LOGGER, UNKNOWN ->
                 throw new InvalidRequestException(
                         known == ConfigResource.Type.UNKNOWN
                                 ? "Unknown resource type " + type
@@ -78,6 +79,7 @@ public final class ConfigAlteration {
     /// @throws org.apache.kafka.common.errors.ApiException with the error for the client; nothing has changed then
     void alter(ConfigResource resource, SortedMap<String, String> set, List<String> removed) {
         checkName(resource);
+        if (resource.type() == ConfigResource.Type.CLIENT_METRICS) SubscriptionCheck.check(image, resource, set);
         checkChangeable(resource, set, removed);
         set.forEach((name, value) -> checkSetting(resource, name, value));
         TrashSettings.checkSupported(image, set.keySet());
@@ -138,9 +140,15 @@ public final class ConfigAlteration {
         Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         if (resource.type() == ConfigResource.Type.GROUP) ShareGroupCheck.check(image, name, value);
-        if (BalancerSettings.NAMES.contains(name) && MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) {
+        if (BalancerSettings.NAMES.contains(name)) requireVersion(MetadataVersions.OPERATIONS, name);
+        if (name.equals(MemoryKind.QUEUES.setting()) || name.equals(MemoryKind.CLIENTS.setting()))
+            requireVersion(MetadataVersions.QUEUES, name);
+    }
+
+    private void requireVersion(short version, String setting) {
+        if (MetadataVersions.finalized(image) < version) {
             throw new InvalidConfigurationException(
-                    MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, "The setting " + name));
+                    MetadataVersions.notFinalized(image, version, "The setting " + setting));
         }
     }
 

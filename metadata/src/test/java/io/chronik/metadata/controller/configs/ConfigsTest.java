@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.EffectiveSetting;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
@@ -176,6 +177,57 @@ class ConfigsTest {
         // Then
         assertThat(error(decision)).isEqualTo(expected);
         assertThat(decision.commands().isEmpty()).isEqualTo(expected != Errors.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            s;  metrics;     org.apache.kafka.producer., app.;         NONE
+            s;  interval.ms; 100;                                      NONE
+            s;  match;       client_id=a.*, client_source_port=[0-9]+; NONE
+            ''; metrics;     *;                                        INVALID_REQUEST
+            s;  unknown;     1;                                        INVALID_REQUEST
+            s;  interval.ms; 99;                                       INVALID_REQUEST
+            s;  interval.ms; 3600001;                                  INVALID_REQUEST
+            s;  interval.ms; soon;                                     INVALID_CONFIG
+            s;  metrics;     a,,b;                                     INVALID_CONFIG
+            s;  match;       client_id;                                INVALID_CONFIG
+            s;  match;       colour=red;                               INVALID_CONFIG
+            s;  match;       client_id=(;                              INVALID_CONFIG
+            s;  match;       client_id=(?!a).*;                        INVALID_CONFIG
+            s;  match;       client_id=((a{1000}){1000}){1000};        INVALID_CONFIG
+            """)
+    void aClientMetricsSubscriptionIsValidated(String name, String key, String value, Errors expected) {
+        assertThat(error(subscribe(atVersion(MetadataVersions.QUEUES), name, key, value)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aSubscriptionWaitsUntilTheUpgradeIsFinalized() {
+        var decision = subscribe(atVersion(MetadataVersions.OPERATIONS), "s", "metrics", "*");
+
+        assertThat(decision.commands()).isEmpty();
+        assertThat(decision.reply().responses().getFirst().errorMessage()).contains("chronik cluster upgrade finalize");
+    }
+
+    @Test
+    void theNumberOfSubscriptionsIsLimited() {
+        ClusterImage full = atVersion(MetadataVersions.QUEUES);
+        for (int i = 0; i < SubscriptionCheck.MAX_SUBSCRIPTIONS; i++)
+            full = applied(full, subscribe(full, "s" + i, "metrics", "*"));
+
+        assertThat(error(subscribe(full, "another", "metrics", "*"))).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(error(subscribe(full, "s0", "metrics", "fewer"))).isEqualTo(Errors.NONE);
+    }
+
+    private ClusterImage atVersion(short version) {
+        return image.apply(new Command.SetFeature(MetadataVersions.FEATURE, version));
+    }
+
+    private static Decision<IncrementalAlterConfigsResponseData> subscribe(
+            ClusterImage cluster, String name, String key, String value) {
+        var resource = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name);
+        var request = request(resource, operation(OpType.SET, key, value));
+        return AlterConfigs.decide(AlterConfigs.INCREMENTAL, request, cluster, SETTINGS, CATALOG);
     }
 
     @Test

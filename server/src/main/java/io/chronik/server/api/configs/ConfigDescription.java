@@ -32,7 +32,7 @@ record ConfigDescription(
             case GROUP -> results(group(name), false, wanted);
             case BROKER -> results(node(name), true, wanted);
             case BROKER_LOGGER -> loggers(name, wanted);
-            case CLIENT_METRICS -> subscription(name);
+            case CLIENT_METRICS -> results(subscription(name), false, wanted);
             case UNKNOWN -> throw new InvalidRequestException("Unsupported resource type: " + type);
         };
     }
@@ -49,10 +49,11 @@ record ConfigDescription(
         return effective.group(id).stream().map(KafkaConfigView::ofGroup).toList();
     }
 
-    /// Chronik has no client metrics subscriptions, so the result is always empty.
-    private static List<DescribeConfigsResourceResult> subscription(String name) {
+    private List<EffectiveSetting> subscription(String name) {
         if (name.isEmpty()) throw new InvalidRequestException("Client metrics subscription name must not be empty");
-        return List.of();
+        return effective.subscription(name).stream()
+                .map(KafkaConfigView::ofSubscription)
+                .toList();
     }
 
     private List<EffectiveSetting> node(String name) {

@@ -51,6 +51,14 @@ final class KafkaConfigView {
         return new EffectiveSetting(key, shown.value(), shown.source(), synonyms);
     }
 
+    static EffectiveSetting ofSubscription(EffectiveSetting setting) {
+        String value = canonical(setting.key(), setting.value());
+        List<Synonym> synonyms = setting.synonyms().stream()
+                .map(own -> new Synonym(own.name(), value, own.source()))
+                .toList();
+        return new EffectiveSetting(setting.key(), value, setting.source(), synonyms);
+    }
+
     /// Parsed and printed again: `compact, delete` becomes `compact,delete`, and `.30` becomes `0.3`.
     private static @Nullable String canonical(ConfigKey key, @Nullable String value) {
         if (value == null || key.type() == ConfigDef.Type.CLASS || key.type() == ConfigDef.Type.PASSWORD) return value;

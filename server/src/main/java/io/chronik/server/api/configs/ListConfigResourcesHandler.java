@@ -13,8 +13,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.ListConfigResourcesResponse;
 
-/// ListConfigResources (KIP-1142): the topics, nodes and groups that have configs. Version 0 lists only client
-/// metrics subscriptions (KIP-714), which Chronik does not have, so its result is empty.
+/// ListConfigResources (KIP-1142): the topics, nodes, groups and client metrics subscriptions that have configs.
+/// Version 0 lists only the subscriptions (KIP-714).
 final class ListConfigResourcesHandler implements ApiHandler {
     /// In the order in which Kafka lists them, whatever the order in the request.
     private static final List<ConfigResource.Type> ALL = List.of(
@@ -66,12 +66,12 @@ final class ListConfigResourcesHandler implements ApiHandler {
             case TOPIC -> new TreeSet<>(image.topicsByName().keySet()).stream();
             case BROKER, BROKER_LOGGER ->
                 new TreeSet<>(image.nodes().keySet()).stream().map(String::valueOf);
-            case GROUP ->
+            case GROUP, CLIENT_METRICS ->
                 image.configs().keySet().stream()
-                        .filter(resource -> resource.type() == ConfigResource.Type.GROUP)
+                        .filter(resource -> resource.type() == type)
                         .map(ConfigResource::name)
                         .sorted();
-            case CLIENT_METRICS, UNKNOWN -> Stream.empty();
+            case UNKNOWN -> Stream.empty();
         };
     }
 }

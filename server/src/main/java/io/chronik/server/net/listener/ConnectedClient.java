@@ -22,6 +22,7 @@ final class ConnectedClient implements ClientConnection {
     private final InetAddress peer;
     private final Channel channel;
     private final CloseEvents closeEvents = new CloseEvents();
+    private final CloseEvents leavingEvents = new CloseEvents();
     private final Executor eventLoop = this::execute;
     private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private volatile SecurityProtocol protocol;
@@ -65,6 +66,11 @@ final class ConnectedClient implements ClientConnection {
     @Override
     public InetAddress peer() {
         return peer;
+    }
+
+    @Override
+    public int peerPort() {
+        return channel.remoteAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
     }
 
     @Override
@@ -126,5 +132,15 @@ final class ConnectedClient implements ClientConnection {
     @Override
     public boolean closedByPeer() {
         return closedByPeer;
+    }
+
+    @Override
+    public void announceLeaving() {
+        leavingEvents.run();
+    }
+
+    @Override
+    public void onLeaving(Runnable event) {
+        var _ = leavingEvents.add(event);
     }
 }

@@ -1,0 +1,5 @@
+/// `chronik client`: the applications that use a cluster. Start reading at [ClientsCommand].
+@NullMarked
+package io.chronik.cli.inventory;
+
+import org.jspecify.annotations.NullMarked;

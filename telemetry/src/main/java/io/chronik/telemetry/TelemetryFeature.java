@@ -1,0 +1,41 @@
+package io.chronik.telemetry;
+
+import io.chronik.admin.client.ClientQuery;
+import io.chronik.base.Lazy;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/// Adds client metrics and the list of clients to a node. The rest is loaded by the first client or scrape.
+public final class TelemetryFeature implements Feature {
+    @Override
+    public String name() {
+        return "telemetry";
+    }
+
+    @Override
+    public void install(ClusterContext cluster) {
+        Lazy<NodeTelemetry> telemetry = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeTelemetry(cluster)));
+        ApiRegistry apis = cluster.apis();
+        // A node that tracks no clients still asks the others.
+        Extensions.serve(cluster, ClientQuery.TAG, () -> telemetry.get().directory());
+        apis.addInterBrokerExtension(
+                ClientQuery.TAG,
+                request -> request.offLoop(
+                        request.guarded(() -> telemetry.get().directory().onPeerQuery(request))));
+        if (!cluster.node().config().settings().flag("chronik.telemetry.enable")) return;
+
+        // As in Kafka, these need no permission.
+        apis.add(
+                ApiAuthorization.of(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS),
+                request -> telemetry.get().apis().getSubscriptions(request));
+        apis.add(
+                ApiAuthorization.of(ApiKeys.PUSH_TELEMETRY),
+                request -> telemetry.get().apis().push(request));
+        apis.observeWith(request -> telemetry.get().observer().observe(request));
+        cluster.node().metrics().register(families -> telemetry.get().export(families));
+    }
+}

@@ -1,0 +1,191 @@
+package io.chronik.telemetry.protocol;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.config.ClientSelector.Attribute;
+import io.chronik.metadata.config.ClientSubscription;
+import io.chronik.server.net.ClientConnection;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.telemetry.inventory.ClientKey;
+import io.chronik.telemetry.inventory.TrafficObserver;
+import io.chronik.telemetry.payload.Decompression;
+import io.chronik.telemetry.payload.OtlpReader;
+import io.chronik.telemetry.protocol.Subscriptions.Selection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.message.PushTelemetryRequestData;
+import org.apache.kafka.common.message.PushTelemetryResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.requests.GetTelemetrySubscriptionsResponse;
+import org.apache.kafka.common.requests.PushTelemetryResponse;
+
+/// Handles GetTelemetrySubscriptions (71) and PushTelemetry (72). They share a connection with the client's records,
+/// so they stay on its event loop, unless stored subscriptions must be matched or a payload decoded. Thread-safe.
+public final class TelemetryApis {
+    /// In order of preference. With gzip, a Java client loads no native library only for its metrics.
+    private static final List<Byte> CODECS = List.of(
+            CompressionType.GZIP.id, CompressionType.ZSTD.id, CompressionType.LZ4.id, CompressionType.SNAPPY.id);
+
+    private final TelemetrySettings settings;
+    private final Supplier<ClusterImage> image;
+    private final TrafficObserver clients;
+    private final Executor decoder;
+    private final LongSupplier clockNs;
+    private final ClientInstances instances = new ClientInstances();
+    private final Map<Errors, Long> pushCounts = new EnumMap<>(Errors.class);
+    private Subscriptions subscriptions;
+
+    /// The configs that `subscriptions` were read from.
+    private Object configs = Map.of();
+
+    /// `decoder` may reject work, which throttles the client.
+    public TelemetryApis(
+            TelemetrySettings settings,
+            Supplier<ClusterImage> image,
+            TrafficObserver clients,
+            Executor decoder,
+            LongSupplier clockNs) {
+        this.settings = settings;
+        this.image = image;
+        this.clients = clients;
+        this.decoder = decoder;
+        this.clockNs = clockNs;
+        this.subscriptions = new Subscriptions(List.of(), settings);
+    }
+
+    public void getSubscriptions(ClientRequest request) {
+        Uuid given = ((GetTelemetrySubscriptionsRequestData) request.body().data()).clientInstanceId();
+        Uuid id = given.equals(Uuid.ZERO_UUID) ? newInstanceId() : given;
+        withSubscriptions(request, current -> {
+            Selection selection = select(current, id, request);
+            Errors error = instance(current, id, request, () -> selection).onSubscribe(clockNs.getAsLong());
+            request.reply(new GetTelemetrySubscriptionsResponse(
+                    error == Errors.NONE
+                            ? subscription(id, selection)
+                            : new GetTelemetrySubscriptionsResponseData().setErrorCode(error.code())));
+        });
+    }
+
+    /// Not from a secure generator, which is slow to start and may block. An id gives access to nothing.
+    private static Uuid newInstanceId() {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        // The top bits keep it from being reserved, and its text from beginning with a dash.
+        return new Uuid((random.nextLong() >>> 2) | (1L << 62), random.nextLong());
+    }
+
+    private GetTelemetrySubscriptionsResponseData subscription(Uuid id, Selection selection) {
+        return new GetTelemetrySubscriptionsResponseData()
+                .setClientInstanceId(id)
+                .setSubscriptionId(selection.id(id))
+                .setRequestedMetrics(selection.metrics())
+                .setPushIntervalMs(selection.intervalMs())
+                .setAcceptedCompressionTypes(CODECS)
+                .setTelemetryMaxBytes(settings.maxBytes())
+                .setDeltaTemporality(true);
+    }
+
+    public void push(ClientRequest request) {
+        PushTelemetryRequestData push =
+                (PushTelemetryRequestData) request.body().data();
+        Uuid id = push.clientInstanceId();
+        if (Uuid.RESERVED.contains(id)) {
+            respond(request, Errors.INVALID_REQUEST);
+            return;
+        }
+        // librdkafka's close waits for this response, which would be sent after that of its last fetch.
+        if (push.terminating()) request.connection().announceLeaving();
+        withSubscriptions(request, current -> {
+            ClientInstance instance = instance(current, id, request, () -> select(current, id, request));
+            Errors error = instance.onPush(push, settings.maxBytes(), clockNs.getAsLong());
+            if (error != Errors.NONE || !push.metrics().hasRemaining()) respond(request, error);
+            else decodeLater(request, push, instance.intervalMs());
+        });
+    }
+
+    private void decodeLater(ClientRequest request, PushTelemetryRequestData push, int intervalMs) {
+        var receiver = clients.receiverOf(request.connection(), push.clientInstanceId(), intervalMs);
+        try {
+            decoder.execute(request.guarded(() -> {
+                Errors error = Errors.NONE;
+                try {
+                    CompressionType type = CompressionType.forId(push.compressionType());
+                    receiver.accept(OtlpReader.read(Decompression.of(push.metrics(), type, settings.maxBytes())));
+                } catch (ApiException rejected) {
+                    error = Errors.forException(rejected);
+                }
+                respond(request, error);
+            }));
+        } catch (RejectedExecutionException _) {
+            respond(request, Errors.THROTTLING_QUOTA_EXCEEDED);
+        }
+    }
+
+    private void respond(ClientRequest request, Errors error) {
+        synchronized (pushCounts) {
+            pushCounts.merge(error, 1L, Long::sum);
+        }
+        request.reply(new PushTelemetryResponse(new PushTelemetryResponseData().setErrorCode(error.code())));
+    }
+
+    /// The pushes so far, by the error code of their response.
+    public Map<Errors, Long> pushCounts() {
+        synchronized (pushCounts) {
+            return new EnumMap<>(pushCounts);
+        }
+    }
+
+    private void withSubscriptions(ClientRequest request, Consumer<Subscriptions> work) {
+        Subscriptions current = subscriptions();
+        if (current.stored().isEmpty()) work.accept(current);
+        else request.offLoop(request.guarded(() -> work.accept(current)));
+    }
+
+    /// From the image and not from a listener, so that a change applies as soon as it has been acknowledged.
+    @SuppressWarnings("ReferenceEquality") // The map is large, and each change makes a new one.
+    private synchronized Subscriptions subscriptions() {
+        ClusterImage now = image.get();
+        if (now.configs() != configs) {
+            configs = now.configs();
+            List<ClientSubscription> stored = ClientSubscription.allOf(now);
+            if (!stored.equals(subscriptions.stored())) subscriptions = new Subscriptions(stored, settings);
+        }
+        return subscriptions;
+    }
+
+    private ClientInstance instance(
+            Subscriptions current, Uuid id, ClientRequest request, Supplier<Selection> selector) {
+        ClientInstance known = instances.find(id);
+        if (known != null && known.isOf(current)) return known;
+        Selection selection = selector.get();
+        var fresh = new ClientInstance(current, selection.id(id), selection.intervalMs(), clockNs.getAsLong());
+        instances.put(id, fresh, request.connection());
+        return fresh;
+    }
+
+    private static Selection select(Subscriptions current, Uuid id, ClientRequest request) {
+        return current.select(attribute -> valueOf(attribute, id, request));
+    }
+
+    private static String valueOf(Attribute attribute, Uuid id, ClientRequest request) {
+        ClientConnection connection = request.connection();
+        return switch (attribute) {
+            case CLIENT_INSTANCE_ID -> id.toString();
+            case CLIENT_ID -> ClientKey.shortened(request.header().clientId());
+            case CLIENT_SOFTWARE_NAME -> connection.softwareName();
+            case CLIENT_SOFTWARE_VERSION -> connection.softwareVersion();
+            case CLIENT_SOURCE_ADDRESS -> connection.peer().getHostAddress();
+            case CLIENT_SOURCE_PORT -> Integer.toString(connection.peerPort());
+        };
+    }
+}
