@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Runs Kafka 4.3.1's tools for users, ACLs, quotas and delegation tokens, as an operator would.
+/// Runs Kafka 4.4.0's tools for users, ACLs, quotas and delegation tokens, as an operator would.
 @Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaSecurityToolsTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// The tools of Kafka 4.3.1, each as a process of its own, as an operator would type them.
+/// The tools of Kafka 4.4.0, each as a process of its own, as an operator would type them.
 @Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaToolsTest {
