@@ -277,8 +277,15 @@ class ClientsOfAClusterTest {
     }
 
     private static KafkaProducer<String, String> producer(String clientId, boolean pushes) {
-        Map<String, Object> properties =
-                Map.of("bootstrap.servers", bootstrap(), "client.id", clientId, "enable.metrics.push", pushes, "enable.idempotence", false);
+        Map<String, Object> properties = Map.of(
+                "bootstrap.servers",
+                bootstrap(),
+                "client.id",
+                clientId,
+                "enable.metrics.push",
+                pushes,
+                "enable.idempotence",
+                false);
         return new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
     }
 

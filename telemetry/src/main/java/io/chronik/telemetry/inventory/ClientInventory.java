@@ -2,13 +2,13 @@ package io.chronik.telemetry.inventory;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.EnumMap;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
 import io.chronik.base.MemoryPool;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
