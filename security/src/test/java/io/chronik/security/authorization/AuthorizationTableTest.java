@@ -23,9 +23,8 @@ class AuthorizationTableTest {
     private static final String REWRITE = "golden.rewrite";
 
     /// APIs that Kafka's brokers serve and Chronik does not.
-    private static final Set<ApiKeys> NOT_SERVED = EnumSet.of(
-            ApiKeys.ALTER_REPLICA_LOG_DIRS,
-            ApiKeys.UNREGISTER_CONTROLLER);
+    private static final Set<ApiKeys> NOT_SERVED =
+            EnumSet.of(ApiKeys.ALTER_REPLICA_LOG_DIRS, ApiKeys.UNREGISTER_CONTROLLER);
 
     @Test
     void everyBrokerApiHasAnEntryOrIsNotServed() {
