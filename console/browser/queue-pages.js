@@ -20,6 +20,14 @@ export function testQueuePages({ page, dialog, open, see, button, fill, cells, c
     await see("No consumer is listed for this offset");
     await page.getByRole("link", { name: "Dead letters" }).click();
     await see("dlq.demo-emails");
+    await fill("Failed since", "yesterday");
+    await button("Count").click();
+    await see("is not a time");
+    await fill("Failed since", "1h");
+    await button("Count").click();
+    await see("Would redrive");
+    await button("Redrive").click();
+    await see("Redrove");
     await look("dead-letters");
     await open("groups/demo-mailer/settings?filter=backoff");
     await button("Change chronik.share.retry.backoff.ms").click();

@@ -27,6 +27,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/groups",
             "/v1/share-groups",
             "/v1/clients",
+            "/v1/redrive",
             "/v1/transactions",
             "/v1/links",
             "/v1/security",

@@ -1,6 +1,7 @@
 package io.chronik.queues;
 
 import io.chronik.base.Lazy;
+import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.state.ShareStates;
 import io.chronik.queues.state.StateStore;
 import io.chronik.queues.status.QueueStatusWiring;
@@ -34,6 +35,8 @@ public final class QueuesFeature implements Feature {
                 cluster,
                 () -> service.get().partitions(),
                 () -> service.ifBuilt().map(built -> built.partitions()));
+        deadLetters.resumeWith((groupId, id) ->
+                service.get().partitions().status(groupId, new PartitionId(id.topicId(), id.partition())));
         cluster.apis()
                 .add(
                         ShareFetchAuthorization.fetch(),

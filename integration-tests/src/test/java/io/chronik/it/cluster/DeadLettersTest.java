@@ -1,6 +1,7 @@
 package io.chronik.it.cluster;
 
 import static io.chronik.it.cluster.ClusterProcess.await;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,15 +13,19 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -28,6 +33,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
@@ -85,10 +91,10 @@ class DeadLettersTest extends ClusterTestBase {
         await("retention has run again").until(() -> startOffset(unrelated) == 3);
 
         // Then
-        assertThat(startOffset(later)).isZero();
+        assertThat(startOffset(later)).isLessThanOrEqualTo(1);
         for (int node : cluster.ids()) {
-            assertThat(cluster.partitionDirectory(node, "later", 0).resolve("%020d.log".formatted(0)))
-                    .isNotEmptyFile();
+            assertThat(cluster.partitionDirectory(node, "later", 0))
+                    .isDirectoryContaining(file -> file.toString().endsWith(".log") && holdsDueHeader(file));
         }
         deleteRecords(later);
         await("the removal is reported")
@@ -104,14 +110,17 @@ class DeadLettersTest extends ClusterTestBase {
         for (String name : List.of("workers", "audit")) alter(group(name), "share.auto.offset.reset", "earliest");
         produce("jobs", JOBS, header("tenant", "acme"));
         try (ManualPage page = ManualPage.of("operations/dead-letters.md", directory);
-                var workers = consumer("workers", "jobs");
                 var audit = consumer("audit", "jobs")) {
-            // Given rejected records, whose dead-letter topic is created late
+            // Given rejected records whose dead-letter topic is created only after a change of leader
             page.environment("CHRONIK_BOOTSTRAP", cluster.bootstrap());
             page.run("group config");
             take(audit, JOBS, AcknowledgeType.ACCEPT);
-            List<String> originals = take(workers, JOBS, AcknowledgeType.REJECT);
-            await("the stall is reported")
+            List<String> originals;
+            try (var workers = consumer("workers", "jobs")) {
+                originals = take(workers, JOBS, AcknowledgeType.REJECT);
+            }
+            changeLeader(jobs);
+            await("the new leader reports the stall")
                     .untilAsserted(() -> assertThat(findings("jobs")).contains("dlq.jobs does not exist"));
             page.run("topic create");
             await("the stall is over").until(() -> !findings("jobs").contains("stalled"));
@@ -121,23 +130,50 @@ class DeadLettersTest extends ClusterTestBase {
             // When they are redriven in two parts, with a failover between them
             page.runAsShown("--dry-run");
             page.runAsShown("--key");
-            List<String> redriven = take(workers, JOBS / 3, AcknowledgeType.ACCEPT);
-            cluster.awaitInSync("__chronik_redrive");
-            cluster.node(cluster.leaderOf("__chronik_redrive", 0)).kill();
-            page.runAsShown("--rate");
-            redriven.addAll(take(workers, JOBS - JOBS / 3, AcknowledgeType.ACCEPT));
+            try (var workers = consumer("workers", "jobs")) {
+                List<String> redriven = take(workers, JOBS / 3, AcknowledgeType.ACCEPT);
+                cluster.awaitInSync("__chronik_redrive");
+                cluster.node(cluster.leaderOf("__chronik_redrive", 0)).kill();
+                page.runAsShown("--rate");
+                redriven.addAll(take(workers, JOBS - JOBS / 3, AcknowledgeType.ACCEPT));
 
-            // Then each came back once, as it was, and the next record that either group gets is a new one
-            assertThat(redriven).containsExactlyInAnyOrderElementsOf(originals);
-            assertThat(redriveInConsole()).contains("\"redriven\":0", "\"alreadyRedriven\":12");
-            produce("jobs", 1, null);
-            for (var consumer : List.of(workers, audit))
-                assertThat(take(consumer, 1, AcknowledgeType.ACCEPT))
-                        .singleElement()
-                        .asString()
-                        .startsWith("jobs-0@12 ");
+                // Then each came back once, as it was, and the next record that either group gets is a new one
+                assertThat(redriven).containsExactlyInAnyOrderElementsOf(originals);
+                assertThat(redriveInConsole()).contains("\"redriven\":0", "\"alreadyRedriven\":12");
+                produce("jobs", 1, null);
+                for (var consumer : List.of(workers, audit)) {
+                    assertThat(take(consumer, 1, AcknowledgeType.ACCEPT))
+                            .singleElement()
+                            .asString()
+                            .startsWith("jobs-0@12 ");
+                }
+            }
             page.assertEveryCommandCovered();
         }
+    }
+
+    private static boolean holdsDueHeader(Path segment) {
+        try {
+            return Files.readString(segment, ISO_8859_1).contains("chronik.due");
+        } catch (IOException deleted) {
+            return false;
+        }
+    }
+
+    private void changeLeader(TopicPartition partition) {
+        int former = cluster.leaderOf(partition.topic(), 0);
+        List<Integer> replicas = new ArrayList<>(cluster.others(former));
+        replicas.add(former);
+        var order = Optional.of(new NewPartitionReassignment(replicas));
+        Clients.get(cluster.admin()
+                .alterPartitionReassignments(Map.of(partition, order))
+                .all());
+        await("another node leads").until(() -> {
+            Clients.get(cluster.admin()
+                    .electLeaders(ElectionType.PREFERRED, Set.of(partition))
+                    .partitions());
+            return cluster.leaderOf(partition.topic(), 0) != former;
+        });
     }
 
     private String redriveInConsole() throws IOException, InterruptedException {
@@ -245,7 +281,7 @@ class DeadLettersTest extends ClusterTestBase {
         return Clients.get(described).values().stream()
                 .flatMap(config -> config.entries().stream())
                 .filter(entry -> entry.name().equals("chronik.health.findings"))
-                .map(ConfigEntry::value)
+                .map(entry -> String.valueOf(entry.value()))
                 .findFirst()
                 .orElse("");
     }

@@ -1,16 +1,19 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.base.Lane;
+import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /// Loads the share partitions of groups with a dead-letter topic on a new leader. Otherwise the dead letters that
 /// its predecessor had not written would wait for the group's next fetch. Thread-safe.
@@ -73,8 +76,14 @@ public final class DeadLetterResumption {
             Long startOffset = ofTopic.get(partition.partition());
             if (startOffset == null)
                 loads.add(CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
-            else if (startOffset >= 0) loads.add(loader.load(groupId, partition));
+            else if (startOffset >= 0) loads.add(loader.load(groupId, partition).handle(DeadLetterResumption::check));
         }
         return CompletableFuture.allOf(loads.toArray(CompletableFuture[]::new));
+    }
+
+    /// A partition that has moved on is its next leader's job.
+    private static boolean check(@Nullable Object loaded, @Nullable Throwable failure) {
+        if (failure == null || ErrorMapping.of(failure) == Errors.NOT_LEADER_OR_FOLLOWER) return true;
+        throw new CompletionException(failure);
     }
 }
