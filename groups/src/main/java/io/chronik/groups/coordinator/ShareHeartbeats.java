@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -33,6 +34,7 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroup;
+import org.apache.kafka.coordinator.group.modern.share.ShareGroupMember;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.share.SharePartitionKey;
 import org.apache.kafka.server.share.persister.GroupTopicPartitionData;
@@ -128,7 +130,9 @@ final class ShareHeartbeats {
                             .getValue()
                             .ifPresent(wanted -> startCreation(target, wanted.groupTopicPartitionData(), committed));
                     Beat beat = new Beat(
-                            decided.response().getKey(), creations.get(request.groupId()), awaitsTopic(shard, request));
+                            decided.response().getKey(),
+                            creations.get(request.groupId()),
+                            noteSubscription(shard, request));
                     return new CoordinatorResult<>(
                             decided.records(),
                             beat,
@@ -142,21 +146,27 @@ final class ShareHeartbeats {
                 });
     }
 
-    private boolean awaitsTopic(GroupCoordinatorShard shard, ShareGroupHeartbeatRequestData request) {
+    /// Reports the member's subscription to the [StartOffsets], and returns whether one of its topics is missing.
+    /// Call it after the heartbeat is decided, and before its records are applied.
+    private boolean noteSubscription(GroupCoordinatorShard shard, ShareGroupHeartbeatRequestData request) {
         GroupMetadataManager groups = LibraryOffsets.field(shard, "groupMetadataManager");
+        Map<String, ShareGroupMember> members = membersOf(groups, request.groupId());
         Collection<String> topics = request.subscribedTopicNames();
-        if (topics == null) {
-            ShareGroup group = (ShareGroup) groups.group(request.groupId());
-            topics = requireNonNull(group.members().get(request.memberId())).subscribedTopicNames();
+        if (topics == null)
+            topics = requireNonNull(members.get(request.memberId())).subscribedTopicNames();
+        ClusterImage now = image.get();
+        topics.forEach(topic -> starts.onHeartbeat(now, request.groupId(), topic, !members.isEmpty()));
+        // The coordinator hears of a new topic a moment after the node.
+        return topics.stream()
+                .anyMatch(topic -> groups.image().topicMetadata(topic).isEmpty());
+    }
+
+    private static Map<String, ShareGroupMember> membersOf(GroupMetadataManager groups, String groupId) {
+        try {
+            return groups.group(groupId) instanceof ShareGroup group ? group.members() : Map.of();
+        } catch (GroupIdNotFoundException created) {
+            return Map.of();
         }
-        boolean awaits = false;
-        for (String topic : topics) {
-            if (groups.image().topicMetadata(topic).isPresent()) continue;
-            awaits = true;
-            // The coordinator hears of a new topic a moment after the node.
-            if (image.get().topic(topic).isEmpty()) starts.onMissing(request.groupId(), topic, timers.nowMs());
-        }
-        return awaits;
     }
 
     private void startCreation(
@@ -179,7 +189,7 @@ final class ShareHeartbeats {
                     .map(PartitionStateData::partition)
                     .collect(Collectors.toSet());
             partitions.put(topic.topicId(), indexes);
-            long startOffset = starts.of(image.get(), groupId, topic.topicId(), indexes, timers.nowMs());
+            long startOffset = starts.of(image.get(), groupId, topic.topicId(), indexes);
             for (PartitionStateData partition : topic.partitions()) {
                 var key = SharePartitionKey.getInstance(groupId, topic.topicId(), partition.partition());
                 created.add(states.get().create(key, partition.stateEpoch(), startOffset));

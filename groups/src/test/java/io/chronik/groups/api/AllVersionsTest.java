@@ -81,6 +81,7 @@ class AllVersionsTest {
 
     static Stream<Arguments> served() {
         return server.handlers.keySet().stream()
+                .filter(api -> !api.name().contains("SHARE_GROUP")) // See ShareGroupApisTest.
                 .sorted()
                 .flatMap(api -> versions(api).mapToObj(version -> Arguments.of(api, version)));
     }

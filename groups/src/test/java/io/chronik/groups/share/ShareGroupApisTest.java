@@ -162,6 +162,18 @@ class ShareGroupApisTest {
     }
 
     @Test
+    void aTopicThatIsReplacedBetweenTwoHeartbeatsStartsAtItsFirstRecord() {
+        // Given
+        var last = heartbeat(joining("a", "orders"));
+        // When
+        server.metadata.removeTopic("orders");
+        Uuid replacement = server.metadata.addTopic("orders", 3).id();
+        beatUntilAssigned(last, 3);
+        // Then
+        assertThat(startOffsets(replacement)).isEqualTo(Map.of(0, 0L, 1, 0L, 2, 0L));
+    }
+
+    @Test
     void aResetNeedsAnEmptyGroupAndShowsInTheLag() {
         // Given
         heartbeat(joining("a", "orders"));

@@ -209,7 +209,7 @@ class ConfigApisTest {
         DescribeConfigsResult result = describe(metadata, node, LAST, GROUP, true);
 
         // Then
-        assertThat(result.configs()).hasSize(21);
+        assertThat(result.configs()).hasSize(21 + 7);
         assertThat(ConfigSource.forId(
                         setting(result, "consumer.session.timeout.ms").configSource()))
                 .isEqualTo(ConfigSource.GROUP_CONFIG);
