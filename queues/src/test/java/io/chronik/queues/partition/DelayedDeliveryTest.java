@@ -151,6 +151,19 @@ class DelayedDeliveryTest {
     }
 
     @Test
+    void aClockThatWasADayAheadCausesNoStallOnceItIsCorrected() {
+        queue.configure(tuning -> tuning.limits = new Limits(100, 1));
+        queue.sleep(86_400_000);
+        queue.log.append(plain());
+        queue.consumeAll();
+        queue.nowMs = START_MS;
+        queue.log.append(dueIn(500));
+        queue.log.append(plain());
+
+        assertThat(queue.fetch()).isEqualTo("2x1");
+    }
+
+    @Test
     void atTheLimitThePartitionStallsVisiblyUntilRecordsAreDue() {
         queue.configure(tuning -> tuning.limits = new Limits(2, 10));
         queue.log.append(dueIn(100), dueIn(200), plain(), dueIn(200), plain());

@@ -19,8 +19,8 @@ public final class DueIndex {
 
     /// Sets the rule for the records that are read from now on.
     public void use(DelayRule rule, long nowMs) {
-        if (current == null || !current.isOpenFor(rule)) {
-            if (schedules.isEmpty() || !schedules.getLast().isOpenFor(rule)) {
+        if (current == null || !current.isOpenFor(rule, nowMs)) {
+            if (schedules.isEmpty() || !schedules.getLast().isOpenFor(rule, nowMs)) {
                 close();
                 schedules.add(new Schedule(rule, nowMs));
             }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// The records that were delayed under one rule. They leave in the order of due time and offset, so a cursor that
 /// only rises separates those that have left from those that have not.
 final class Schedule {
+    private static final long MAX_CLOCK_SKEW_MS = 10_000;
+
     private final DelayRule rule;
     private final DueHeap heap = new DueHeap();
     private final Regions regions = new Regions();
@@ -32,8 +34,9 @@ final class Schedule {
         return schedule;
     }
 
-    boolean isOpenFor(DelayRule current) {
-        return open && rule.equals(current);
+    /// After the clock has been set back, the cursor lies in the future, and would keep records out of the heap.
+    boolean isOpenFor(DelayRule current, long nowMs) {
+        return open && rule.equals(current) && cursorDueMs <= nowMs + MAX_CLOCK_SKEW_MS;
     }
 
     void close() {
