@@ -72,7 +72,12 @@ export function testStreamsPages({ page, open, see, cells, look, MARKUP }) {
       node("count", 2, { stores: ["counts"], next: ["write"] }),
       node("write", 3, { sink: "totals" }),
     );
-    await send(93, ...member, int32(0), struct(array(struct(string("0"), first), struct(string("1"), second)), array()));
+    await send(
+      93,
+      ...member,
+      int32(0),
+      struct(array(struct(string("0"), first), struct(string("1"), second)), array()),
+    );
     chronik("topic create text");
     while (!chronik("group describe wordcount").includes("0_0,1_0")) await join();
     await page.reload();
