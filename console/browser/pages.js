@@ -267,7 +267,7 @@ test("JSON folds by keyboard, and deep JSON is shown too", async () => {
 });
 
 testSchemaPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
-testStreamsPages({ page, open, see, cells, look, MARKUP });
+testStreamsPages({ page, open, see, cells, ask, look, MARKUP });
 testLinkPages({ dialog, open, see, button, fill, cells, confirm, look });
 
 test("groups of any name open, and their commands keep them one word", async () => {

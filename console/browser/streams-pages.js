@@ -41,7 +41,7 @@ const subtopology = (id, { sources, changelogs = [], sinks, repartitioned = [] }
 const node = (name, type, { sources, sink, stores, next }) =>
   struct(string(name), [type], strings(sources), sink ? string(sink) : NULL, strings(stores), strings(next));
 
-export function testStreamsPages({ page, open, see, cells, look, MARKUP }) {
+export function testStreamsPages({ page, open, see, cells, ask, look, MARKUP }) {
   test("a streams group says why it waits, and its topology is drawn", async () => {
     const [member, words] = [[string("wordcount"), string("thread")], "wordcount-words-repartition"];
     const topology = struct(
@@ -79,12 +79,16 @@ export function testStreamsPages({ page, open, see, cells, look, MARKUP }) {
       struct(array(struct(string("0"), first), struct(string("1"), second)), array()),
     );
     chronik("topic create text");
-    while (!chronik("group describe wordcount").includes("0_0,1_0")) await join();
+    while ((await ask("GET", "groups/wordcount")).group.streamsMembers[0].activeTasks.length < 2) {
+      await join();
+      await sleep(200);
+    }
     await page.reload();
     await see("0_0, 1_0", cells("Active tasks"));
     await see("topic to subtopology 1", page.locator("svg"));
     assert.equal(await page.locator("svg title", { hasText: MARKUP }).count(), 1);
     await look("streams-group");
+    assert.match(chronik("group describe wordcount"), /thread +process +\S+ +0_0,1_0/);
     assert.match(chronik("group topology wordcount"), /1 +processor +count +counts,write/);
   });
 }
