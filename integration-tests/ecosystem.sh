@@ -4,14 +4,15 @@
 #
 #   integration-tests/ecosystem.sh           all of them
 #   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
-#                                            mirrormaker spring
+#                                            mirrormaker spring share-consumers share-tools
 #   integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
-[ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams streams-groups connect mirrormaker spring
+[ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams streams-groups connect mirrormaker spring \
+  share-consumers share-tools
 clients=io.chronik.it.files.ClientTransactionsTest
 words=io.chronik.it.streams.WordCountTest
 tests=()
@@ -29,6 +30,8 @@ for name in "$@"; do
     mirrormaker) tests+=(--select-class=io.chronik.it.connect.MirrorMakerTest) ;;
     migration) tests+=(--select-class=io.chronik.it.link.MigrationUnderLoadTest) ;;
     spring) tests+=(--select-class=io.chronik.it.spring.LedgerTest) ;;
+    share-consumers) tests+=(--select-class=io.chronik.it.files.ClientQueuesTest) ;;
+    share-tools) tests+=(--select-class=io.chronik.it.tools.ShareToolsTest) ;;
     *)
       sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
       exit 2
@@ -50,5 +53,5 @@ fi
 export CI=true
 # shellcheck disable=SC2086
 exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Xmx2g --enable-native-access=ALL-UNNAMED \
-  --sun-misc-unsafe-memory-access=allow ${IT_OPTS:-} -cp "target/test-classes:$(cat "$built")" \
+  --sun-misc-unsafe-memory-access=allow -Dit.all.tools=true ${IT_OPTS:-} -cp "target/test-classes:$(cat "$built")" \
   org.junit.platform.console.ConsoleLauncher execute "${tests[@]}" --fail-if-no-tests --details=tree --disable-banner

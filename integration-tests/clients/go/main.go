@@ -38,6 +38,11 @@ func main() {
 		if count, err = strconv.Atoi(os.Args[5]); err == nil {
 			err = copyOnce(ctx, os.Args[2], os.Args[3], os.Args[4], count)
 		}
+	case "work":
+		var count int
+		if count, err = strconv.Atoi(os.Args[5]); err == nil {
+			err = work(ctx, os.Args[2], os.Args[3], os.Args[4], count)
+		}
 	case "login":
 		err = login(ctx, os.Args[2], os.Args[3], os.Args[4], os.Args[5], os.Args[6])
 	default:

@@ -11,11 +11,18 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +63,37 @@ class ChronikExtensionTest {
                             "g", Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(1)))
                     .all());
             KAFKA.refuse(1, "INVALID_RECORD");
+        }
+    }
+
+    @RepeatedTest(2)
+    void aShareConsumerGetsOnlyTheRecordsOfItsOwnTest() {
+        try (var admin = Clients.admin(node);
+                var producer = Clients.producer(node);
+                var consumer = new KafkaShareConsumer<>(
+                        Map.of("bootstrap.servers", node.bootstrap(), "group.id", "workers"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            // Given
+            assertThat(Clients.get(admin.listGroups().all())).isEmpty();
+            var earliest = new ConfigEntry("share.auto.offset.reset", "earliest");
+            Clients.get(admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.GROUP, "workers"),
+                            List.of(new AlterConfigOp(earliest, AlterConfigOp.OpType.SET))))
+                    .all());
+            Clients.get(producer.send(order(1)));
+
+            // When
+            consumer.subscribe(List.of("orders"));
+            var records = Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .pollInSameThread()
+                    .until(() -> consumer.poll(Duration.ofSeconds(1)), polled -> !polled.isEmpty());
+
+            // Then
+            assertThat(records)
+                    .singleElement()
+                    .satisfies(only -> assertThat(only.offset()).isZero());
         }
     }
 

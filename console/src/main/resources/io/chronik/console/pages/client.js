@@ -46,7 +46,8 @@ const Details = (client, number) =>
 
 function Metrics(clients, query) {
   const all = clients.flatMap(({ metrics }) => metrics);
-  if (all.length === 0) return Soft("It has pushed no metrics. Java, librdkafka and franz-go clients do so by default.");
+  if (all.length === 0)
+    return Soft("It has pushed no metrics. Java, librdkafka and franz-go clients do so by default.");
   const shown = all.filter(({ name }) => name.includes(query.metric ?? ""));
   return [
     UrlField({ title: "Name contains", name: "metric", query }),

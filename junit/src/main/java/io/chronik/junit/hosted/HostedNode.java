@@ -34,6 +34,8 @@ public final class HostedNode implements Hosted {
             "100",
             "offsets.topic.num.partitions",
             "1",
+            "share.coordinator.state.topic.num.partitions",
+            "1",
             "transaction.state.log.num.partitions",
             "1");
 

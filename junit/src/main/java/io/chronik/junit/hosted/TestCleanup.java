@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
@@ -28,6 +32,7 @@ record TestCleanup(Admin admin, ClusterImage image) {
         if (image.topic(org.apache.kafka.common.internals.Topic.TRANSACTION_STATE_TOPIC_NAME)
                 .isPresent()) abortTransactions();
         Set<String> consumed = deleteIdleGroups();
+        consumed.addAll(deleteIdleShareGroups());
         Set<String> kept = new HashSet<>();
         List<String> deleted = new ArrayList<>();
         Map<TopicPartition, RecordsToDelete> emptied = new HashMap<>();
@@ -77,14 +82,38 @@ record TestCleanup(Admin admin, ClusterImage image) {
                     .forEach(member -> member.assignment()
                             .topicPartitions()
                             .forEach(partition -> consumed.add(partition.topic())));
-            try {
-                if (group.members().isEmpty())
-                    AdminResults.await(
-                            admin.deleteConsumerGroups(List.of(group.groupId())).all());
-            } catch (Failure e) {
-                if (!(e.getCause() instanceof GroupNotEmptyException)) throw e;
-            }
+            if (group.members().isEmpty())
+                awaitDeletion(
+                        admin.deleteConsumerGroups(List.of(group.groupId())).all());
         }
         return consumed;
+    }
+
+    private Set<String> deleteIdleShareGroups() {
+        List<String> groups = AdminResults.await(
+                        admin.listGroups(ListGroupsOptions.forShareGroups()).all())
+                .stream()
+                .map(GroupListing::groupId)
+                .toList();
+        Set<String> consumed = new HashSet<>();
+        for (ShareGroupDescription group :
+                AdminResults.await(admin.describeShareGroups(groups).all()).values()) {
+            group.members()
+                    .forEach(member -> member.assignment()
+                            .topicPartitions()
+                            .forEach(partition -> consumed.add(partition.topic())));
+            if (group.members().isEmpty())
+                awaitDeletion(admin.deleteShareGroups(List.of(group.groupId())).all());
+        }
+        return consumed;
+    }
+
+    /// A member may have joined since the group was described.
+    private static void awaitDeletion(KafkaFuture<Void> deletion) {
+        try {
+            AdminResults.await(deletion);
+        } catch (Failure e) {
+            if (!(e.getCause() instanceof GroupNotEmptyException)) throw e;
+        }
     }
 }
