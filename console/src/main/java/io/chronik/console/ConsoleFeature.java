@@ -26,7 +26,6 @@ public final class ConsoleFeature implements Feature {
             "/v1/trash",
             "/v1/groups",
             "/v1/share-groups",
-            "/v1/redrive",
             "/v1/clients",
             "/v1/redrive",
             "/v1/transactions",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaSecurityToolsTest {
-    private static final String CONFIGS = "kafka.admin.ConfigCommand";
+    private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";
     private static final String ACLS = "org.apache.kafka.tools.AclCommand";
     private static final String TOKENS = "org.apache.kafka.tools.DelegationTokenCommand";
     private static final String PASSWORD = "a-planted-secret";

@@ -66,7 +66,7 @@ class KafkaToolsTest {
     }
 
     private String configs(String... arguments) {
-        return withBootstrap("kafka.admin.ConfigCommand", arguments);
+        return withBootstrap("org.apache.kafka.tools.ConfigCommand", arguments);
     }
 
     private String withBootstrap(String mainClass, String... arguments) {

@@ -123,7 +123,7 @@ class ShareToolsTest {
     @Test
     @EnabledIf("runsAllTools")
     void aSubscriptionIsChangedWithKafkaConfigsListedAndDeleted() {
-        String configs = "kafka.admin.ConfigCommand";
+        String configs = "org.apache.kafka.tools.ConfigCommand";
         tool(configs, "--alter", "--client-metrics", "all", "--add-config", "metrics=*,interval.ms=1000");
 
         assertThat(tool(configs, "--describe", "--entity-type", "client-metrics"))
