@@ -33,42 +33,47 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
 
     @Override
     public CompletableFuture<Void> create(SharePartitionKey key, int groupEpoch, long startOffset) {
-        return summary(key, PATIENCE_MS)
-                .thenCompose(stored -> stored.stateEpoch() > 0
-                        ? CompletableFuture.completedFuture(null)
-                        : initialize(key, Math.max(groupEpoch, 1), startOffset));
+        return despite(Errors.FENCED_STATE_EPOCH, initialize(key, 0, Math.max(groupEpoch, 1), startOffset));
     }
 
     @Override
     public CompletableFuture<Void> reset(SharePartitionKey key, int groupEpoch, long startOffset) {
         return summary(key, PATIENCE_MS)
-                .thenCompose(stored -> initialize(key, Math.max(groupEpoch, stored.stateEpoch() + 1), startOffset))
+                .thenCompose(stored -> initialize(
+                        key, stored.stateEpoch(), Math.max(groupEpoch, stored.stateEpoch() + 1), startOffset))
                 .thenCompose(_ -> notices.send(key));
     }
 
-    private CompletableFuture<Void> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {
+    /// Takes effect only while the stored state epoch is `replacedEpoch`, so repeating it changes nothing.
+    private CompletableFuture<Void> initialize(
+            SharePartitionKey key, int replacedEpoch, int stateEpoch, long startOffset) {
         return client.call(
                         InitializeApi.API,
                         key,
                         PATIENCE_MS,
-                        _ -> new InitializeShareGroupStateRequestData.PartitionData()
-                                .setPartition(key.partition())
-                                .setStateEpoch(stateEpoch)
-                                .setStartOffset(startOffset))
+                        _ -> StateTags.withReplacedEpoch(
+                                new InitializeShareGroupStateRequestData.PartitionData()
+                                        .setPartition(key.partition())
+                                        .setStateEpoch(stateEpoch)
+                                        .setStartOffset(startOffset),
+                                replacedEpoch))
                 .thenAccept(_ -> {});
     }
 
     /// The coordinator drops the state of a deleted topic by itself.
     @Override
     public CompletableFuture<Void> delete(SharePartitionKey key) {
-        return client.call(
-                        DeleteApi.API,
-                        key,
-                        PATIENCE_MS,
-                        _ -> new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition()))
-                .thenCompose(_ -> notices.send(key))
-                .exceptionallyCompose(failure -> Errors.forException(failure) == Errors.UNKNOWN_TOPIC_OR_PARTITION
-                        ? CompletableFuture.completedFuture(null)
-                        : CompletableFuture.failedFuture(failure));
+        var deleted = client.call(
+                DeleteApi.API,
+                key,
+                PATIENCE_MS,
+                _ -> new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition()));
+        return despite(Errors.UNKNOWN_TOPIC_OR_PARTITION, deleted.thenCompose(_ -> notices.send(key)));
+    }
+
+    private static CompletableFuture<Void> despite(Errors harmless, CompletableFuture<Void> call) {
+        return call.exceptionallyCompose(failure -> Errors.forException(failure) == harmless
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
     }
 }

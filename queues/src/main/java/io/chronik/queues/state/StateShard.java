@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
@@ -68,6 +69,16 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
 
     CoordinatorResult<InitializeShareGroupStateResponseData.PartitionResult, CoordinatorRecord> initialize(
             SharePartitionKey key, InitializeShareGroupStateRequestData.PartitionData request) {
+        ShareGroupOffset state = states.stateOf(key);
+        int storedEpoch = state == null ? 0 : state.stateEpoch();
+        // Kafka's shard would apply a repeated request again, and so discard the writes since the first.
+        if (StateTags.replacedEpochOf(request).orElse(storedEpoch) != storedEpoch) {
+            // A result, unlike an exception, waits until the state that it rests on is committed.
+            var result = storedEpoch == request.stateEpoch()
+                    ? new InitializeShareGroupStateResponseData.PartitionResult().setPartition(key.partition())
+                    : InitializeApi.API.failure(key.partition(), new ApiError(Errors.FENCED_STATE_EPOCH));
+            return new CoordinatorResult<>(List.of(), result);
+        }
         var decided = states.library().initializeState(InitializeApi.API.data(StateApi.Request.of(key, request)));
         if (!decided.records().isEmpty()) order.onInitialized(key);
         return resultOf(InitializeApi.API, decided);

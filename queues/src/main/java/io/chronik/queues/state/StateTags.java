@@ -7,7 +7,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/// What Chronik adds to the share coordinator's messages and records. Both are tagged fields, which Kafka's code
+/// What Chronik adds to the share coordinator's messages and records. All are tagged fields, which Kafka's code
 /// skips.
 final class StateTags {
     /// A [CallOrder.Stamp], in the reads and writes of a partition's leader: `coordinatorEpoch int32 | sequence int64`.
@@ -16,6 +16,9 @@ final class StateTags {
     /// An encoded [StateExtension]: a change in a write and in an update record, and the whole state in a read's
     /// result and in a snapshot record.
     private static final int EXTENSION = 30_074;
+
+    /// The state epoch that an initialization is meant to replace, as an int32; 0 for no state.
+    private static final int REPLACED_EPOCH = 30_076;
 
     private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;
 
@@ -37,6 +40,19 @@ final class StateTags {
                 .filter(bytes -> bytes.length == STAMP_BYTES)
                 .map(ByteBuffer::wrap)
                 .map(bytes -> new CallOrder.Stamp(bytes.getInt(), bytes.getLong()));
+    }
+
+    static <M extends Message> M withReplacedEpoch(M message, int stateEpoch) {
+        byte[] bytes = ByteBuffer.allocate(Integer.BYTES).putInt(stateEpoch).array();
+        message.unknownTaggedFields().add(new RawTaggedField(REPLACED_EPOCH, bytes));
+        return message;
+    }
+
+    /// Empty for a request of a client.
+    static Optional<Integer> replacedEpochOf(Message message) {
+        return field(message, REPLACED_EPOCH)
+                .filter(bytes -> bytes.length == Integer.BYTES)
+                .map(bytes -> ByteBuffer.wrap(bytes).getInt());
     }
 
     static <M extends Message> M withExtension(M message, StateExtension extension) {

@@ -154,6 +154,20 @@ class StateStoreTest {
     }
 
     @Test
+    void aLateCopyOfACreationLeavesTheStateAlone() {
+        // Given
+        cluster.holdsRequests = true;
+        var late = admin.create(key(0), 1, 0);
+        cluster.holdsRequests = false;
+        store.write(key(0), LEADER_EPOCH, open(0), Writes.of(99)).resultNow();
+        // When
+        cluster.held.removeFirst().run();
+        // Then
+        assertThat(late).isCompleted();
+        assertThat(stored(0).startOffset()).isEqualTo(99);
+    }
+
+    @Test
     void aWriteToASilentCoordinatorGoesToItsSuccessorAtOnce() {
         // Given
         int epoch = open(0);
