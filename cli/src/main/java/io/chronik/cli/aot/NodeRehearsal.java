@@ -32,8 +32,11 @@ import java.util.stream.Stream;
 /// loses a node and gets it back. It runs the [TrainingCommands] against each. It uses free ports and a temporary
 /// directory, which it deletes.
 final class NodeRehearsal {
-    private static final List<String> SETTINGS =
-            List.of("num.partitions=1", "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
+    private static final List<String> SETTINGS = List.of(
+            "num.partitions=1",
+            "offsets.topic.num.partitions=1",
+            "share.coordinator.state.topic.num.partitions=1",
+            "group.initial.rebalance.delay.ms=0");
     /// With this argument, only a single node runs, as the server for a [CommandRehearsal].
     static final String SERVE = "serve";
 

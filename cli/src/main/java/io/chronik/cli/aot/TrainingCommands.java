@@ -19,6 +19,8 @@ record TrainingCommands(Path directory) {
         command("topic", "describe", "t", "-b", bootstrap);
         command("consume", "t", "-e", "-b", bootstrap);
         command("consume", "t", "-g", "g", "-n", "1", "-b", bootstrap);
+        command("group", "config", "q", "--set", "share.auto.offset.reset=earliest", "-b", bootstrap);
+        command("consume", "t", "--share", "-g", "q", "-e", "-b", bootstrap);
         command("group", "list", "-b", bootstrap);
         command("group", "describe", "g", "-b", bootstrap);
         command("cluster", "status", "-b", bootstrap);
