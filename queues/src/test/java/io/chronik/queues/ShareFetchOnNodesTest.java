@@ -105,7 +105,6 @@ class ShareFetchOnNodesTest {
         try (RawClient second = cluster.connect(1)) {
             assertThat(summary(fetch(second, "large", "bob", topic))).isEqualTo("p0 0-2x1");
         }
-        // A stall of this machine excuses one disconnect.
         eventually(() -> {
             try (RawClient next = cluster.connect(1)) {
                 assertThat(summary(fetch(next, "large", Uuid.randomUuid().toString(), topic)))

@@ -63,7 +63,7 @@ public final class Node implements AutoCloseable {
             JoinedNode joined = JoinedNode.assemble(resources, quorum);
             InstalledNode installed = InstalledNode.install(joined);
             RegisteredNode registered = RegisteredNode.register(installed);
-            ServingContext serving = registered.serve(aroundRequests);
+            ServingContext serving = registered.serve(aroundRequests, stallProtection);
             stallProtection.onServing(quorum);
             return new Node(lifecycle, configured, serving);
         } catch (Exception failure) {

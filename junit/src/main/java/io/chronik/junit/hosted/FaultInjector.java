@@ -102,8 +102,9 @@ final class FaultInjector {
                             partition.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                     }
             }
-            boolean isLate =
-                    delay.isPositive() && (response.apiKey() == ApiKeys.PRODUCE || response.apiKey() == ApiKeys.FETCH);
+            ApiKeys api = response.apiKey();
+            boolean isLate = delay.isPositive()
+                    && (api == ApiKeys.PRODUCE || api == ApiKeys.FETCH || api == ApiKeys.SHARE_FETCH);
             if (isLate)
                 CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
                         .execute(() -> request.reply(response));

@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
@@ -78,11 +79,14 @@ final class Excerpts {
         return Optional.of("The log cannot be read at offset " + failure.offset + ": " + failure.error.message() + ".");
     }
 
-    /// Closes the excerpts that are old or too many.
+    /// Closes the excerpts that are old or too many. They only save work, so they leave half of the memory to what
+    /// cannot be dropped.
     void trim() {
+        MemoryPool memory = leadership.context().memory();
+        int maxKept = memory.fits(memory.limit().bytes() / 2) ? KEPT : 0;
         long nowMs = nowMs();
         for (int i = 0; i < kept.size(); ) {
-            if (kept.size() > KEPT || nowMs - kept.get(i).readMs > FRESH_MS)
+            if (kept.size() > maxKept || nowMs - kept.get(i).readMs > FRESH_MS)
                 kept.remove(i).excerpt.close();
             else i++;
         }

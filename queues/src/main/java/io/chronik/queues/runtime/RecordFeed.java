@@ -18,6 +18,7 @@ import org.apache.kafka.common.requests.ApiError;
 final class RecordFeed {
     private static final int READS_PER_EVENT = 128;
     private static final int SCANNED_BYTES_PER_EVENT = 1 << 20;
+    private static final int COPIED_BYTES_PER_EVENT = 8 << 20;
     private static final int READ_AHEAD_BYTES = 1 << 20;
     private static final int MIN_SCATTERED_READ_BYTES = 1024;
 
@@ -77,7 +78,8 @@ final class RecordFeed {
             long offset = partition.nextReadOffset(acquisition, nowMs);
             int leftBytes = claim.maxBytes() - outgoing.sizeBytes();
             if (!source.has(offset) || leftBytes <= 0) return offset;
-            if (reads == READS_PER_EVENT || scannedBytes >= SCANNED_BYTES_PER_EVENT) {
+            boolean holdsTooMuch = reads > 0 && excerpts.heapBytes() >= COPIED_BYTES_PER_EVENT;
+            if (reads == READS_PER_EVENT || scannedBytes >= SCANNED_BYTES_PER_EVENT || holdsTooMuch) {
                 cutShort = acquisition.count() == 0;
                 if (cutShort) continueLater();
                 return offset;

@@ -8,6 +8,8 @@ import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryLimit;
 import io.chronik.queues.ShareRequests;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.runtime.QueueConfig;
@@ -103,6 +105,18 @@ class SentRecordsTest extends OnQueueNode {
         node.produceInTransaction(2);
 
         assertThat(ann.fetch(0)).isEqualTo("p0 0-1x1 3-4x1");
+    }
+
+    @Test
+    void readsAreNotKeptWhileMemoryIsShort() {
+        node.memory.setLimit(new MemoryLimit(MemoryKind.QUEUES, 100, 100_000, 1, 1));
+        node.memory.add(50_000);
+        for (int i = 0; i < 100; i++) node.produce(0, 1, 1_000);
+
+        assertThat(ann.ask(ann.requests.fetch(0).setMaxRecords(1))).isEqualTo("p0 0-0x1");
+
+        assertThat(node.memory.usedBytes()).isLessThan(100_000);
+        assertThat(ann.fetch()).isEqualTo("p0 1-99x1");
     }
 
     @Test

@@ -24,6 +24,9 @@ public final class SentinelProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SentinelProcess.class);
     private static final long END_MS = 1_000;
 
+    /// The time that the event loops may need after a stall to notice all closed connections.
+    private static final long AFTER_STALL_MS = 2_000;
+
     private final long limitMs;
     private final IntSupplier factor;
     private final List<Integer> ports;
@@ -33,6 +36,11 @@ public final class SentinelProcess implements AutoCloseable {
     private final CountDownLatch listening = new CountDownLatch(1);
     /// Counted down when a sentinel is monitoring, or when it is clear that none will.
     private final CountDownLatch settled = new CountDownLatch(1);
+    private volatile boolean watching;
+    private volatile long answeredNs;
+    /// When the last answer was given that came later than the limit.
+    private volatile long resumedNs = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(AFTER_STALL_MS);
+
     private boolean isClosed;
     private @Nullable Thread thread;
     private @Nullable Process process;
@@ -69,6 +77,23 @@ public final class SentinelProcess implements AutoCloseable {
                     .log("the sentinel (watchdog process) is slow to start; continuing without waiting");
     }
 
+    /// Whether this process has just stalled for so long that the sentinel may have closed its connections. It does not
+    /// wait for the sentinel's report, because the event loops see the closed sockets first. Any thread.
+    public boolean mayHaveClosedConnections() {
+        long nowNs = System.nanoTime();
+        return (watching && isOverdue(nowNs)) || nowNs - resumedNs < TimeUnit.MILLISECONDS.toNanos(AFTER_STALL_MS);
+    }
+
+    private boolean isOverdue(long nowNs) {
+        return nowNs - answeredNs > TimeUnit.MILLISECONDS.toNanos(limitMs);
+    }
+
+    private void onAnswering() {
+        long nowNs = System.nanoTime();
+        if (watching && isOverdue(nowNs)) resumedNs = nowNs;
+        answeredNs = nowNs;
+    }
+
     private void run() {
         try {
             keepOne();
@@ -82,6 +107,7 @@ public final class SentinelProcess implements AutoCloseable {
             while (true) {
                 long startedNs = System.nanoTime();
                 End end = attend();
+                watching = false;
                 meter.onWatched(false);
                 if (end.forbidden || isClosed()) return;
                 OptionalLong pauseMs = restarts.pauseMs((System.nanoTime() - startedNs) / 1_000_000);
@@ -119,6 +145,7 @@ public final class SentinelProcess implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(Sentinel.QUESTION)) {
                     listening.await();
+                    onAnswering();
                     // At most one response is outstanding, so this write never blocks.
                     answers.write('0' + factor.getAsInt());
                     answers.flush();
@@ -142,6 +169,7 @@ public final class SentinelProcess implements AutoCloseable {
     }
 
     private void onWatching(long pid) {
+        watching = true;
         meter.onWatched(true);
         settled.countDown();
         LOG.atInfo()

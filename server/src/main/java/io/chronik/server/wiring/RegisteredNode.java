@@ -3,6 +3,7 @@ package io.chronik.server.wiring;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.auth.AnonymousAccess;
 import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.startup.Readiness;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,10 +37,12 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
     }
 
     /// Opens the client listeners, starts the features, and reports the node as ready.
-    public ServingContext serve(UnaryOperator<RequestHandler> aroundRequests) throws Exception {
+    public ServingContext serve(UnaryOperator<RequestHandler> aroundRequests, StallProtection stalls) throws Exception {
         ConfiguredNode node = installed.joined().resources().node();
         NodeMembership membership = installed.joined().membership();
-        membership.admitThrough(new ClientListeners(installed).open(aroundRequests));
+        SocketServer clients = new ClientListeners(installed).open(aroundRequests);
+        clients.closedExternallyWhile(stalls::mayHaveClosedConnections);
+        membership.admitThrough(clients);
         node.context()
                 .router()
                 .authenticateWith(

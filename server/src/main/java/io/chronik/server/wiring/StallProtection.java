@@ -38,6 +38,11 @@ public final class StallProtection {
         return protection;
     }
 
+    /// See [SentinelProcess#mayHaveClosedConnections].
+    public boolean mayHaveClosedConnections() {
+        return sentinel.mayHaveClosedConnections();
+    }
+
     public void onServing(MetadataQuorum quorum) throws InterruptedException {
         sentinel.onListening();
         quorum.image().addListener(delta -> {

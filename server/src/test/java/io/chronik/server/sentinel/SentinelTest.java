@@ -87,6 +87,21 @@ class SentinelTest {
         }
     }
 
+    @Test
+    void theProcessKnowsThatItsPeerDidNotCloseTheConnection() throws Exception {
+        try (Socket client = connect(clientPort)) {
+            echo(client);
+
+            // When
+            signal("STOP");
+            assertThat(client.getInputStream().read()).isEqualTo(END_OF_STREAM);
+            signal("CONT");
+
+            // Then
+            assertThat(awaitLine(WatchedProcess.CLOSED)).endsWith("by the sentinel: true");
+        }
+    }
+
     /// The kernel accepts for a process that is stopped: who connects would wait for an answer.
     @Test
     void refusesWhoComesMeanwhileAndNobodyAfterwards() throws Exception {

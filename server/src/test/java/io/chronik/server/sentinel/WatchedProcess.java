@@ -16,6 +16,7 @@ import java.util.List;
 final class WatchedProcess {
     static final long LIMIT_MS = 1_000;
     static final String WATCHED = "watched";
+    static final String CLOSED = "closed";
     static final String STOOD_STILL = "stood still";
 
     private WatchedProcess() {}
@@ -32,7 +33,7 @@ final class WatchedProcess {
             var _ = selector.select(key -> {
                 try {
                     if (key.isAcceptable()) accept(selector, (ServerSocketChannel) key.channel());
-                    else echo((SocketChannel) key.channel());
+                    else echo((SocketChannel) key.channel(), sentinel);
                 } catch (IOException closed) {
                     key.cancel();
                 }
@@ -56,10 +57,12 @@ final class WatchedProcess {
         var _ = connection.register(selector, SelectionKey.OP_READ);
     }
 
-    private static void echo(SocketChannel connection) throws IOException {
+    private static void echo(SocketChannel connection, SentinelProcess sentinel) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1);
-        if (connection.read(bytes) < 0) connection.close();
-        else {
+        if (connection.read(bytes) < 0) {
+            System.out.println(CLOSED + " by the sentinel: " + sentinel.mayHaveClosedConnections());
+            connection.close();
+        } else {
             var _ = connection.write(bytes.flip());
         }
     }

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// The connections of one event loop. Delivers the responses that other threads complete, and checks the
 /// connections' deadlines.
 final class EventLoopConnections {
-    /// A sweep that is this late shows a stall. The sentinel's default limit is more than this plus a sweep's period.
-    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(900);
-
     private final EventLoop loop;
     private final long sweepMs;
     private final CompletedRequests answered = new CompletedRequests();
@@ -28,7 +25,6 @@ final class EventLoopConnections {
     private final List<KafkaConnection> touched = new ArrayList<>();
     private boolean sweeping;
     private long sweepDueNs;
-    private boolean lastSweepWasLate;
 
     EventLoopConnections(EventLoop loop, NetworkSettings settings) {
         this.loop = loop;
@@ -52,11 +48,6 @@ final class EventLoopConnections {
     /// On the loop.
     List<KafkaConnection> open() {
         return List.copyOf(open);
-    }
-
-    /// Whether the loop has not run for a while, until now or until its last sweep. On the loop.
-    boolean hasJustStalled() {
-        return sweeping && (lastSweepWasLate || System.nanoTime() - sweepDueNs > STALL_NS);
     }
 
     /// Thread-safe.
@@ -97,7 +88,6 @@ final class EventLoopConnections {
     private void sweep() {
         long nowNs = System.nanoTime();
         long pausedNs = Math.max(0, nowNs - sweepDueNs);
-        lastSweepWasLate = pausedNs > STALL_NS && !open.isEmpty();
         for (KafkaConnection connection : open()) connection.checkDeadlines(nowNs, pausedNs);
         sweeping = !open.isEmpty();
         if (sweeping) scheduleSweep();

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -68,6 +69,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     private final RequestHandler handler;
     private final NetworkSettings settings;
     private final EventLoopConnections loop;
+    private final BooleanSupplier closedExternally;
     private final FrameReader frames;
     private MemoryBudget.Turn memoryTurn;
     private final ResponseQueue replies;
@@ -101,6 +103,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         this.channel = channel;
         this.settings = shared.settings();
         this.loop = loop;
+        this.closedExternally = shared.closedExternally();
         this.frames = new FrameReader(settings, shared.budget(), channel.alloc());
         this.memoryTurn = shared.budget().newTurn(loop.loop(), this::resume);
         this.replies = new ResponseQueue(channel, shared.metrics(), this::onSent, this::close);
@@ -240,10 +243,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     /// The channel is closed and unregistered, whether it was ever active or not. A socket that the sentinel has shut
-    /// down looks like one that the peer has closed, except that it follows a stall.
+    /// down looks like one that the peer has closed.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        boolean byPeer = (lostPeer || stage == Stage.SERVING) && !loop.hasJustStalled();
+        boolean byPeer = (lostPeer || stage == Stage.SERVING) && !closedExternally.getAsBoolean();
         end();
         frames.close();
         authenticationTimeout.onClosed();

@@ -4,6 +4,7 @@ import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.frame.MemoryBudget;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /// The resources that all connections of a [SocketServer] share.
 ///
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
 ///     others
 /// @param limits the connection counts
 /// @param offLoop runs work that would take too long on an event loop
+/// @param closedExternally whether a connection that ends now may have been shut down by the sentinel
 record NetworkResources(
         NetworkSettings settings,
         NetworkMeter metrics,
@@ -19,11 +21,13 @@ record NetworkResources(
         MemoryBudget unauthenticatedBudget,
         ConnectionLimits limits,
         UnauthenticatedConnections unauthenticated,
-        Executor offLoop) {
+        Executor offLoop,
+        BooleanSupplier closedExternally) {
     private static final int MAX_UNAUTHENTICATED = 2_000;
     private static final long MAX_UNAUTHENTICATED_BYTES = 16L * 1024 * 1024;
 
-    NetworkResources(NetworkSettings settings, NetworkMeter metrics, Executor offLoop) {
+    NetworkResources(
+            NetworkSettings settings, NetworkMeter metrics, Executor offLoop, BooleanSupplier closedExternally) {
         this(
                 settings,
                 metrics,
@@ -32,6 +36,7 @@ record NetworkResources(
                 new ConnectionLimits(settings.maxConnections(), settings.maxConnectionsPerIp()),
                 // Always leave room for authenticated connections.
                 new UnauthenticatedConnections(Math.clamp(settings.maxConnections() / 2, 1, MAX_UNAUTHENTICATED)),
-                offLoop);
+                offLoop,
+                closedExternally);
     }
 }

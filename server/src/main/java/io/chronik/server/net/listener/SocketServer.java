@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -28,11 +29,12 @@ public final class SocketServer {
     private final AtomicLong lastId = new AtomicLong();
     private final List<KafkaListener> listeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<EventLoop, EventLoopConnections> connections = new ConcurrentHashMap<>();
+    private volatile BooleanSupplier closedExternally = () -> false;
 
     /// The caller keeps ownership of `loops`, and closes them after this.
     public SocketServer(EventLoops loops, NetworkSettings settings, NetworkMeter metrics) {
         this.loops = loops;
-        this.shared = new NetworkResources(settings, metrics, requestThreads);
+        this.shared = new NetworkResources(settings, metrics, requestThreads, () -> closedExternally.getAsBoolean());
     }
 
     /// Binds the address and starts to accept connections. Blocks only for the bind. Port 0 picks a free port.
@@ -64,6 +66,13 @@ public final class SocketServer {
     public void admit(boolean accepting) {
         shared.limits().admit(accepting);
         if (!accepting) forEach(KafkaConnection::disconnect);
+    }
+
+    /// While `closing` is true, a connection that ends may have been shut down by another process on this node's
+    /// behalf,
+    /// and does not count as closed by its peer.
+    public void closedExternallyWhile(BooleanSupplier closing) {
+        closedExternally = closing;
     }
 
     /// Closes all connections without TLS, after the responses to their requests in flight.

@@ -11,7 +11,8 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// Connections without sockets, which share the limits of one process.
 final class EmbeddedServer {
     private final NetworkSettings settings = NetworkSettings.defaults();
-    private final NetworkResources shared = new NetworkResources(settings, NetworkMeter.NONE, Runnable::run);
+    private final NetworkResources shared =
+            new NetworkResources(settings, NetworkMeter.NONE, Runnable::run, () -> false);
 
     /// A new connection, whose requests go to `handler`.
     EmbeddedChannel connect(RequestHandler handler) {
