@@ -92,6 +92,8 @@ class TopicIdAuthorizationTest {
             "FETCH forgotten_topics_data.topic_id", "only removes partitions from the client's fetch session",
             "FETCH topics.partitions.replica_directory_id", "a directory, not a topic",
             "CONSUMER_GROUP_HEARTBEAT topic_partitions.topic_id", "reports what the member owns, and grants nothing",
+            "GET_TELEMETRY_SUBSCRIPTIONS client_instance_id", "a client, not a topic",
+            "PUSH_TELEMETRY client_instance_id", "a client, not a topic",
             "ADD_RAFT_VOTER voter_directory_id", "a directory, not a topic",
             "REMOVE_RAFT_VOTER voter_directory_id", "a directory, not a topic");
 
@@ -178,6 +180,8 @@ class TopicIdAuthorizationTest {
             ApiKeys api = entry.api();
             // A share session authorizes its topics itself, which the tests of the queues module show.
             if (api == ApiKeys.SHARE_FETCH || api == ApiKeys.SHARE_ACKNOWLEDGE) continue;
+            // Only nodes may use these, whatever the topic.
+            if (api.name().contains("_SHARE_GROUP_STATE")) continue;
             for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
                 for (String field : uuidFields(api.messageType.requestSchemas()[version], "")) {
                     String name = api + " " + field.substring(1);
