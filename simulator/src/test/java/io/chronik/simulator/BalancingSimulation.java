@@ -23,7 +23,7 @@ public final class BalancingSimulation {
     private final BalancingOracle oracle;
 
     private BalancingSimulation(long seed) {
-        this.cluster = Cluster.growing(seed);
+        this.cluster = new Cluster(seed, Cluster.Kind.GROWING);
         this.oracle = new BalancingOracle(cluster);
     }
 

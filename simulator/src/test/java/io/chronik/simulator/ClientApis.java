@@ -16,6 +16,7 @@ import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.coordinator.ReplicaCoordinatorLog;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -46,6 +48,26 @@ public final class ClientApis {
     private final Runnable close;
     private boolean open = true;
 
+    /// What a simulation adds to each process.
+    public interface Extra {
+        Extra NONE = _ -> Map.of();
+
+        /// May register handlers, as a feature does. Returns those that only other nodes use.
+        Map<ApiKeys, ApiHandler> install(Context context);
+    }
+
+    /// @param node not fully constructed yet
+    public record Context(
+            int nodeId,
+            SimulatedNode.RunningNode node,
+            SimulatedProcess process,
+            MetadataService metadata,
+            PartitionRegistry registry,
+            PeerNetwork peers,
+            ApiRegistry apis,
+            Coordinators coordinators,
+            LeaderHints leaders) {}
+
     private ClientApis(Map<ApiKeys, ApiHandler> ofClients, Map<ApiKeys, ApiHandler> ofNodes, Runnable close) {
         this.ofClients = ofClients;
         this.ofNodes = ofNodes;
@@ -59,15 +81,23 @@ public final class ClientApis {
 
     static ClientApis of(
             int nodeId,
-            SimulatedProcess process,
+            SimulatedNode.RunningNode node,
             MetadataService metadata,
             PartitionRegistry registry,
             TopicSettingsSource topics,
-            PeerNetwork peers) {
-        AdvertisedAddress addresses = (node, _) -> Optional.of(new AdvertisedAddress.Endpoint("node-" + node, 9092));
-        Coordinators coordinators = Coordinators.onReplicas(
-                nodeId, metadata, registry, topics, process.quietLane(), process.quietLane()::execute);
-        CoordinatorLog log = new WaitingLog(process, coordinators.log());
+            Extra extra) {
+        SimulatedProcess process = node.process();
+        PeerNetwork peers = node.peers();
+        AdvertisedAddress addresses = (id, _) -> Optional.of(new AdvertisedAddress.Endpoint("node-" + id, 9092));
+        Executor workers = process.quietLane()::execute;
+        Coordinators coordinators = new Coordinators(
+                nodeId,
+                metadata,
+                verifier -> new WaitingLog(
+                        process, new ReplicaCoordinatorLog(metadata, registry, topics, workers, verifier)),
+                registry::addLeadershipListener,
+                process.quietLane());
+        CoordinatorLog log = coordinators.log();
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         GroupsFeature.register(
                 apis,
@@ -91,6 +121,9 @@ public final class ClientApis {
                                 TransactionMeter.NONE),
                         (ids, markers, version) -> LaneTransactions.on(
                                 TRANSACTIONS, log, ids, markers, version, process::quietLane, process.slowLane()))));
+        LeaderHints leaders = new LeaderHints(metadata::image, addresses);
+        Map<ApiKeys, ApiHandler> ofExtra = extra.install(
+                new Context(nodeId, node, process, metadata, registry, peers, apis, coordinators, leaders));
         ApiRegistry.Handlers handlers = apis.freeze();
         Map<ApiKeys, ApiHandler> ofClients = new TreeMap<>(handlers.forClients());
         ofClients.put(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(addresses));
@@ -98,11 +131,14 @@ public final class ClientApis {
                 ApiKeys.PRODUCE,
                 new ProduceHandler(
                         new PartitionLookup(metadata, registry),
-                        new LeaderHints(metadata::image, addresses),
+                        leaders,
                         coordinators.verifier(),
                         handlers.batchChecks(),
                         new NoMeter()));
-        return new ClientApis(ofClients, handlers.forNodes(), coordinators::close);
+        Map<ApiKeys, ApiHandler> ofNodes = new TreeMap<>(handlers.forNodes());
+        ofNodes.put(ApiKeys.PRODUCE, ofClients.get(ApiKeys.PRODUCE));
+        ofNodes.putAll(ofExtra);
+        return new ClientApis(ofClients, ofNodes, coordinators::close);
     }
 
     public void serve(ClientRequest request) {

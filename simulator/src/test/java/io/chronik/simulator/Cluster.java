@@ -8,6 +8,7 @@ import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.SimulatedGroups;
 import io.chronik.simulator.client.SimulatedTransactions;
 import io.chronik.simulator.client.TransactionalId;
+import io.chronik.simulator.client.Workload;
 import io.chronik.simulator.environment.EventDigest;
 import io.chronik.simulator.environment.Faults;
 import io.chronik.simulator.environment.SeededRandom;
@@ -16,6 +17,7 @@ import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.oracle.BalancingOracle;
 import io.chronik.simulator.oracle.Oracle;
+import io.chronik.simulator.queues.QueueOperator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,8 @@ public final class Cluster {
     private final SimulatedTransactions transactions;
     private final Map<String, String> traced = new TreeMap<>();
     private final List<Consumer<ClusterImage>> commitListeners = new ArrayList<>();
+    private Workload workload = Workload.PLAIN;
+    private ClientApis.Extra extraApis = ClientApis.Extra.NONE;
     private long connections;
     private double runnablePerCpu;
 
@@ -54,39 +58,44 @@ public final class Cluster {
         return new SeededRandom(seed, "transactions").percent(TRANSACTIONS_PERCENT);
     }
 
+    enum Kind {
+        PLAIN,
+        /// Has no coordinators, and all its producers write to the mirror.
+        MIRROR,
+        /// Has more topics, none of them on its last node, and automatic moves.
+        GROWING,
+        /// Has the topics that a share group needs, and no consumer groups.
+        QUEUE
+    }
+
     Cluster(long seed) {
-        this(seed, false);
+        this(seed, Kind.PLAIN);
     }
 
-    Cluster(long seed, boolean mirror) {
-        this(seed, mirror, false);
-    }
-
-    /// Has more topics, none of them on its last node, and automatic moves.
-    static Cluster growing(long seed) {
-        return new Cluster(seed, false, true);
-    }
-
-    /// A cluster with a `mirror` has no coordinators, and all its producers write to that topic.
-    private Cluster(long seed, boolean mirror, boolean grows) {
+    Cluster(long seed, Kind kind) {
+        boolean mirror = kind == Kind.MIRROR;
+        boolean grows = kind == Kind.GROWING;
+        boolean queue = kind == Kind.QUEUE;
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"));
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
         int nodeCount = (int) chance.between(grows ? 4 : 3, 5);
         SeededRandom ofGroups = new SeededRandom(seed, "groups");
-        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror;
+        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror && !queue;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
         int stateCount =
                 ofTransactions.percent(TRANSACTIONS_PERCENT) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
-        if (stateCount > 0 && !hasGroups && ofTransactions.percent(60)) offsetsCount = 1;
+        if (stateCount > 0 && !hasGroups && !queue && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
                 OfCoordinator.offsets(offsetsCount, ofGroups),
-                OfCoordinator.transactions(stateCount, ofTransactions));
+                OfCoordinator.transactions(stateCount, ofTransactions),
+                queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
+        if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
         if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
@@ -100,7 +109,7 @@ public final class Cluster {
         this.groups = new SimulatedGroups(this, seed);
         if (hasGroups) groups.addPlain(ofGroups);
         this.transactions = new SimulatedTransactions(this);
-        if (stateCount > 0) transactions.add(seed, ofTransactions);
+        if (stateCount > 0) transactions.add(seed, queue ? 1 : (int) ofTransactions.between(1, 3));
         for (TransactionalId id : transactions.ids()) if (id.hasGroup()) groups.addTransactional(id.committed());
     }
 
@@ -168,6 +177,20 @@ public final class Cluster {
     @SuppressWarnings("AnnotateFormatMethod")
     public void trace(String what, Object... values) {
         if (TRACE) System.out.printf("%9d us  %s%n", time.nowUs(), what.formatted(values));
+    }
+
+    /// Before the nodes start.
+    public void use(Workload next, ClientApis.Extra apis) {
+        workload = next;
+        extraApis = apis;
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    ClientApis.Extra extraApis() {
+        return extraApis;
     }
 
     public VirtualTime time() {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /// A seed reproduces a bug only if it runs the same way everywhere.
 class DeterminismTest {
     private static final int SEEDS = 20;
+    private static final int QUEUE_SEEDS = 6;
 
     /// Prints a digest per seed.
     static final class InItsOwnJvm {
@@ -26,6 +27,8 @@ class DeterminismTest {
         List<String> digests = new ArrayList<>();
         for (long seed = 0; seed < SEEDS; seed++)
             digests.add(Simulation.run(seed).digest());
+        for (long seed = 0; seed < QUEUE_SEEDS; seed++)
+            digests.add(QueueSimulation.run(seed).digest());
         return digests;
     }
 
@@ -45,6 +48,6 @@ class DeterminismTest {
 
         // Then
         assertThat(other.waitFor()).isZero();
-        assertThat(theirs).hasSize(SEEDS).doesNotHaveDuplicates().isEqualTo(digests());
+        assertThat(theirs).hasSize(SEEDS + QUEUE_SEEDS).doesNotHaveDuplicates().isEqualTo(digests());
     }
 }

@@ -21,7 +21,7 @@ public final class LinkSimulation {
 
     /// Throws if an invariant is violated.
     static SimulatedLink.Outcome run(long seed) {
-        Cluster cluster = new Cluster(seed, true);
+        Cluster cluster = new Cluster(seed, Cluster.Kind.MIRROR);
         try {
             return run(cluster, seed);
         } catch (RuntimeException | Error e) {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AlterPartitionRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -164,6 +165,10 @@ final class PeerWire {
                     to,
                     body,
                     response);
+            if (response instanceof FetchResponse fetch) {
+                for (var topic : fetch.data().responses())
+                    topic.partitions().forEach(partition -> partition.setRecords(SentRecords.of(partition.records())));
+            }
             cluster.trace("node %d answers node %d: %s: %s", to, from, body, response);
             if (body instanceof AlterPartitionRequest && losesIsrAnswer()) {
                 reset();

@@ -17,6 +17,7 @@ public final class ServerEnd implements ClientConnection {
     private final String listener;
     private final List<Runnable> closeEvents = new ArrayList<>();
     private boolean closed;
+    private boolean closedByPeer;
 
     public ServerEnd(SimulatedProcess process, long id, String listener) {
         this.process = process;
@@ -28,10 +29,25 @@ public final class ServerEnd implements ClientConnection {
         return process;
     }
 
+    /// By the client or the network.
     void close() {
+        close(true);
+    }
+
+    public void close(boolean byPeer) {
         if (closed) return;
         closed = true;
+        closedByPeer = byPeer;
         List.copyOf(closeEvents).forEach(Runnable::run);
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    @Override
+    public boolean closedByPeer() {
+        return closedByPeer;
     }
 
     @Override

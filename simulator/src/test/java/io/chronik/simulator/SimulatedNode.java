@@ -242,6 +242,7 @@ public final class SimulatedNode {
         private final @Nullable PartitionView[] seen =
                 new PartitionView[cluster.topics().count()];
         private final @Nullable Partition[] watched = new Partition[seen.length];
+        private final List<Runnable> clientDropListeners = new ArrayList<>();
         private boolean leaving;
 
         RunningNode(int incarnation) {
@@ -284,7 +285,8 @@ public final class SimulatedNode {
                     MAX_LAG_MS,
                     MemoryPool::unlimited);
             this.clientApis = cluster.topics().hasCoordinators()
-                    ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
+                    ? ClientApis.of(
+                            id, this, member.metadata(registry), registry, cluster.topics(), cluster.extraApis())
                     : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
             handlers.putIfAbsent(
@@ -425,7 +427,14 @@ public final class SimulatedNode {
         @Override
         public void onServing(boolean serving) {
             cluster.trace("node %d serves: %s", id, serving);
-            if (!serving) clientDropCount++;
+            if (serving) return;
+            clientDropCount++;
+            clientDropListeners.forEach(Runnable::run);
+        }
+
+        /// `listener` runs when the node closes the connections of all its clients.
+        public void onClientDrop(Runnable listener) {
+            clientDropListeners.add(listener);
         }
 
         private void leave(Runnable whenClosed) {

@@ -20,16 +20,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
 /// The partitions of a simulated cluster, by index. First come the single-partition topics that clients write to,
 /// then the partitions of `__consumer_offsets` if the seed has groups, then those of `__transaction_state` if it
-/// has transactions. Sizes are a thousandth of the configured ones, so that segments roll.
+/// has transactions, and last those of `__share_group_state` and of the dead-letter topic if it has a queue. Sizes
+/// are a thousandth of the configured ones, so that segments roll.
 public final class SimulatedTopics implements TopicSettingsSource {
     public static final String SEGMENT_BYTES = "segment.bytes";
+    public static final String DEAD_LETTERS = "dlq.simulated";
     static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final PartitionImage PURGED =
@@ -48,6 +49,10 @@ public final class SimulatedTopics implements TopicSettingsSource {
     private final int dataCount;
     private final OfCoordinator offsets;
     private final OfCoordinator state;
+
+    /// The topics behind the data partitions, in the order of their indexes.
+    private final List<OfCoordinator> others = new ArrayList<>();
+
     private final List<Command> bootstrap = new ArrayList<>();
     private final boolean raisesEpochs;
     private final TopicIdPartition[] ids;
@@ -60,7 +65,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     private record Setting(String topic, String name) {}
 
-    /// The topic of a coordinator: `count` is 0 where there is none. Nothing else depends on its `chance`.
+    /// A topic that only nodes write to: `count` is 0 where there is none. Nothing else depends on its `chance`.
     record OfCoordinator(String name, Uuid id, int count, SeededRandom chance) {
         static OfCoordinator offsets(int count, SeededRandom chance) {
             return new OfCoordinator(Topic.GROUP_METADATA_TOPIC_NAME, new Uuid(8, 0), count, chance);
@@ -69,25 +74,41 @@ public final class SimulatedTopics implements TopicSettingsSource {
         static OfCoordinator transactions(int count, SeededRandom chance) {
             return new OfCoordinator(Topic.TRANSACTION_STATE_TOPIC_NAME, new Uuid(9, 0), count, chance);
         }
+
+        static List<OfCoordinator> queue(SeededRandom chance) {
+            return List.of(
+                    new OfCoordinator(
+                            Topic.SHARE_GROUP_STATE_TOPIC_NAME, new Uuid(10, 0), chance.percent(80) ? 1 : 2, chance),
+                    new OfCoordinator(DEAD_LETTERS, new Uuid(11, 0), 1, chance));
+        }
     }
 
-    SimulatedTopics(SeededRandom chance, int nodeCount, int extraTopics, OfCoordinator offsets, OfCoordinator state) {
+    SimulatedTopics(
+            SeededRandom chance,
+            int nodeCount,
+            int extraTopics,
+            OfCoordinator offsets,
+            OfCoordinator state,
+            List<OfCoordinator> ofQueue) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
-        this.dataCount = (int) chance.between(1, 3) + extraTopics;
+        this.dataCount = ofQueue.isEmpty() ? (int) chance.between(1, 3) + extraTopics : chance.percent(75) ? 1 : 2;
         this.offsets = offsets;
         this.state = state;
-        this.ids = new TopicIdPartition[count()];
-        for (int i = 0; i < ids.length; i++) {
-            ids[i] = new TopicIdPartition(topicId(i), new TopicPartition(topic(i), number(i)));
+        others.addAll(List.of(offsets, state));
+        others.addAll(ofQueue);
+        List<TopicIdPartition> all = new ArrayList<>();
+        for (int i = 0; i < dataCount; i++) all.add(new TopicIdPartition(new Uuid(7, i), 0, "topic-" + i));
+        for (OfCoordinator topic : others) {
+            for (int i = 0; i < topic.count; i++) all.add(new TopicIdPartition(topic.id, i, topic.name));
         }
+        this.ids = all.toArray(TopicIdPartition[]::new);
         for (int i = 0; i < dataCount; i++) {
             int replicaCount = chance.percent(80) ? 3 : (int) chance.between(1, nodeCount);
             List<Integer> replicas = replicas(chance, nodeCount, replicaCount);
             int minInSync = chance.percent(80) ? Math.min(2, replicas.size()) : 1;
             bootstrap.add(create(i, List.of(replicas), minInSync));
         }
-        create(offsets, dataCount, nodeCount);
-        create(state, dataCount + offsets.count, nodeCount);
+        for (OfCoordinator topic : others) create(topic, nodeCount);
         this.raisesEpochs = state.count > 0 && state.chance.percent(85);
         if (state.count == 0) return;
         bootstrap.add(new Command.AllocateProducerIds(NO_NODE, NO_NODE, FIRST_PRODUCER_ID));
@@ -96,8 +117,9 @@ public final class SimulatedTopics implements TopicSettingsSource {
         }
     }
 
-    private void create(OfCoordinator topic, int firstIndex, int nodeCount) {
+    private void create(OfCoordinator topic, int nodeCount) {
         if (topic.count == 0) return;
+        int firstIndex = index(new TopicIdPartition(topic.id, 0, topic.name));
         List<List<Integer>> replicas = new ArrayList<>();
         // The controller gives them as many by itself, in its own time: perhaps when all has to be settled.
         for (int i = 0; i < topic.count; i++) replicas.add(replicas(topic.chance, nodeCount, COORDINATORS_REPLICAS));
@@ -144,7 +166,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     /// Of all partitions.
     public int count() {
-        return dataCount + offsets.count + state.count;
+        return ids.length;
     }
 
     /// Of those that clients write to, which come first.
@@ -166,7 +188,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
     }
 
     boolean hasCoordinators() {
-        return offsets.count + state.count > 0;
+        return count() > dataCount;
     }
 
     /// The partition of `__consumer_offsets` that has `group`.
@@ -176,7 +198,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     /// Whether it is one of `__transaction_state`.
     public boolean isState(int index) {
-        return index >= dataCount + offsets.count;
+        return ids[index].topicId().equals(state.id);
     }
 
     public boolean isData(int index) {
@@ -187,20 +209,9 @@ public final class SimulatedTopics implements TopicSettingsSource {
         return ids[index].topic();
     }
 
-    private String topic(int index) {
-        if (isData(index)) return "topic-" + index;
-        return isState(index) ? state.name : offsets.name;
-    }
-
     /// In its topic.
     public int number(int index) {
-        if (isData(index)) return 0;
-        return isState(index) ? index - dataCount - offsets.count : index - dataCount;
-    }
-
-    private Uuid topicId(int index) {
-        if (isData(index)) return new Uuid(7, index);
-        return isState(index) ? state.id : offsets.id;
+        return ids[index].partition();
     }
 
     public TopicIdPartition id(int index) {
@@ -208,8 +219,11 @@ public final class SimulatedTopics implements TopicSettingsSource {
     }
 
     public int index(TopicIdPartition id) {
-        if (id.topicId().equals(offsets.id)) return dataCount + id.partition();
-        if (id.topicId().equals(state.id)) return dataCount + offsets.count + id.partition();
+        int firstIndex = dataCount;
+        for (OfCoordinator topic : others) {
+            if (id.topicId().equals(topic.id)) return firstIndex + id.partition();
+            firstIndex += topic.count;
+        }
         return (int) id.topicId().getLeastSignificantBits();
     }
 

@@ -20,10 +20,9 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.queues.ShareRequests;
 import io.chronik.queues.deadletter.Outbox;
-import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.redrive.NothingRedriven;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.queues.runtime.RuntimeContext;
 import io.chronik.queues.runtime.SharePartitions;
@@ -62,7 +61,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.server.share.SharePartitionKey;
-import org.jspecify.annotations.Nullable;
 
 /// The handlers, sessions and runtime of node 1 under virtual time. It leads the two partitions of one topic, which
 /// have real logs. The group starts at offset 0 in both.
@@ -259,47 +257,6 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
         @Override
         public Optional<String> stall() {
             return Optional.empty();
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    private static final class NothingRedriven implements Redriven {
-        @Override
-        public void configure(QueueSettings settings) {}
-
-        @Override
-        public boolean isReady() {
-            return false;
-        }
-
-        @Override
-        public boolean isAtRest() {
-            return true;
-        }
-
-        @Override
-        public @Nullable Delivery acquire(String memberId, int maxRecords, int maxBytes, boolean atLeastOne) {
-            return null;
-        }
-
-        @Override
-        public boolean isActive() {
-            return false;
-        }
-
-        @Override
-        public List<Acknowledgement> acknowledge(String member, List<Acknowledgement> batches, Consumer<Errors> done) {
-            throw new AssertionError("it holds nothing");
-        }
-
-        @Override
-        public void release(String memberId, boolean usesAttempt) {}
-
-        @Override
-        public long waiting() {
-            return 0;
         }
 
         @Override

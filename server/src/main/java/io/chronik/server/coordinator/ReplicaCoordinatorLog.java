@@ -28,7 +28,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The [CoordinatorLog] on this node's replicas. In [#append], a coordinator thread waits for its turn on the
 /// partition's lane. That wait is short, because nothing on a lane waits for an fsync.
-final class ReplicaCoordinatorLog implements CoordinatorLog {
+public final class ReplicaCoordinatorLog implements CoordinatorLog {
     private final MetadataService metadata;
     private final PartitionRegistry registry;
     private final TopicSettingsSource settings;
@@ -43,7 +43,7 @@ final class ReplicaCoordinatorLog implements CoordinatorLog {
 
     private record MessageLimit(ClusterImage image, int bytes) {}
 
-    ReplicaCoordinatorLog(
+    public ReplicaCoordinatorLog(
             MetadataService metadata,
             PartitionRegistry registry,
             TopicSettingsSource settings,

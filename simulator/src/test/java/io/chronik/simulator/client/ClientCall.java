@@ -18,7 +18,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 
 /// A client's request to a node, with the callback for its response. The request is serialized, so that it carries
 /// only the fields of its version.
-final class ClientCall implements ClientRequest {
+public class ClientCall implements ClientRequest {
     /// By name; the one after names topics by id.
     static final short COMMIT_VERSION = 9;
 
@@ -38,16 +38,35 @@ final class ClientCall implements ClientRequest {
             short version,
             ApiMessage data,
             Consumer<AbstractResponse> answer) {
+        this(
+                cluster,
+                node,
+                new ServerEnd(node.process(), cluster.newConnectionId(), "PLAINTEXT"),
+                parse(api, version, data),
+                answer);
+    }
+
+    /// On a connection that outlasts it.
+    protected ClientCall(
+            Cluster cluster,
+            SimulatedNode.RunningNode node,
+            ServerEnd connection,
+            AbstractRequest body,
+            Consumer<AbstractResponse> answer) {
         this.cluster = cluster;
-        this.body = AbstractRequest.parseRequest(
+        this.body = body;
+        this.node = node;
+        this.connection = connection;
+        this.answer = answer;
+    }
+
+    protected static AbstractRequest parse(ApiKeys api, short version, ApiMessage data) {
+        return AbstractRequest.parseRequest(
                         api,
                         version,
                         new ByteBufferAccessor(
                                 MessageUtil.toByteBufferAccessor(data, version).buffer()))
                 .request;
-        this.node = node;
-        this.connection = new ServerEnd(node.process(), cluster.newConnectionId(), "PLAINTEXT");
-        this.answer = answer;
     }
 
     @Override

@@ -102,8 +102,12 @@ final class PartitionWrites {
             records[i] =
                     new SimpleRecord(1_000, (transaction.name() + ":" + (nextSequence + i) + padding).getBytes(UTF_8));
         }
-        MemoryRecords batch =
-                MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, nextSequence, records);
+        MemoryRecords batch = MemoryRecords.withTransactionalRecords(
+                Compression.NONE,
+                producerId,
+                epoch,
+                nextSequence,
+                cluster.workload().shape(records));
         cluster.transactions().onSent(partition, transaction, batch);
         nextSequence += count;
         inFlight.add(batch);

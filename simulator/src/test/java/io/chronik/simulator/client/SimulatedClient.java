@@ -18,8 +18,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// An idempotent producer for one partition. It keeps several batches in flight on one connection at a time, and
 /// resends those that were not acknowledged.
@@ -93,16 +95,24 @@ public final class SimulatedClient {
     private void tick() {
         if (stopped) return;
         // A leader that knows nothing of a producer takes any of its batches for the first.
-        if (inFlight.size() < (acked.isEmpty() ? 1 : window) && !failed) sendNext();
+        if (inFlight.size() < (acked.isEmpty() ? 1 : window)
+                && !failed
+                && cluster.workload().wantsMore()) sendNext();
         cluster.time().afterUs(chance.between(500, pauseMs * 2_000L), this::tick);
     }
 
     private void sendNext() {
         int count = (int) chance.between(1, 3);
         String padding = "x".repeat(chance.percent(5) ? chance.below(400) : chance.below(60));
-        String[] values = new String[count];
-        for (int i = 0; i < count; i++) values[i] = id + ":" + (nextSequence + i) + padding;
-        MemoryRecords records = Batches.idempotent(id, 0, nextSequence, values);
+        SimpleRecord[] plain = new SimpleRecord[count];
+        for (int i = 0; i < count; i++)
+            plain[i] = Batches.record(1_000 + i, "k" + i, id + ":" + (nextSequence + i) + padding);
+        MemoryRecords records = MemoryRecords.withIdempotentRecords(
+                Compression.NONE,
+                id,
+                (short) 0,
+                nextSequence,
+                cluster.workload().shape(plain));
         RecordBatch batch = records.batches().iterator().next();
         Sent sent = new Sent(number++, nextSequence, count, (int) batch.checksum());
         byte[] bytes = Arrays.copyOfRange(records.buffer().array(), 0, records.sizeInBytes());

@@ -27,8 +27,7 @@ public final class SimulatedTransactions {
         this.cluster = cluster;
     }
 
-    public void add(long seed, SeededRandom chance) {
-        int count = (int) chance.between(1, 3);
+    public void add(long seed, int count) {
         for (int i = 0; i < count; i++) {
             ids.add(new TransactionalId(i, cluster, new SeededRandom(seed, "transactional id " + i)));
         }

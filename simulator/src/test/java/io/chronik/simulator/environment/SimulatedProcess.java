@@ -17,6 +17,7 @@ public final class SimulatedProcess {
     private List<Runnable> waiting = new ArrayList<>();
     private boolean alive = true;
     private boolean stopped;
+    private int pauseCount;
 
     /// Somebody stands still until a lane has had its turn.
     private boolean waits;
@@ -43,6 +44,11 @@ public final class SimulatedProcess {
 
     public void stop() {
         stopped = true;
+        pauseCount++;
+    }
+
+    public int pauseCount() {
+        return pauseCount;
     }
 
     public void resume() {

@@ -45,6 +45,15 @@ public final class VirtualTime {
         if (failure == null) failure = why;
     }
 
+    /// Runs checks that are called from code that would catch what they throw.
+    public void failOn(Runnable checks) {
+        try {
+            checks.run();
+        } catch (RuntimeException | Error violation) {
+            fail(violation);
+        }
+    }
+
     public void runUntilMs(long endMs) {
         while (waiting > 0 && queue[1].atUs <= endMs * 1_000) {
             Event next = removeFirst();

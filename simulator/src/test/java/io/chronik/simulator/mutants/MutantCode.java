@@ -3,6 +3,7 @@ package io.chronik.simulator.mutants;
 import com.squareup.wire.schema.Location;
 import io.chronik.simulator.BalancingSimulation;
 import io.chronik.simulator.LinkSimulation;
+import io.chronik.simulator.QueueSimulation;
 import io.chronik.simulator.Simulation;
 import io.chronik.simulator.TrashSimulation;
 import java.io.ByteArrayOutputStream;
@@ -57,6 +58,11 @@ final class MutantCode extends ClassLoader {
     /// The same in the simulation of the trash.
     Optional<String> runTrash(long seed) {
         return run(TrashSimulation.class.getName(), seed);
+    }
+
+    /// The same in the simulation of a queue.
+    Optional<String> runQueue(long seed) {
+        return run(QueueSimulation.class.getName(), seed);
     }
 
     /// The same in the crash simulation of `log`.

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the replication and metadata invariants after every event. It reads what is durable from the bytes on the
@@ -47,6 +48,13 @@ public final class Oracle {
     private final TransactionOracle transactions;
     private boolean inherited;
     private final Map<Integer, OfPartition> partitions = new TreeMap<>();
+
+    private final List<BatchListener> batchListeners = new ArrayList<>();
+
+    /// Gets each batch once, when a leader declares it committed.
+    public interface BatchListener {
+        void onCommitted(int partition, RecordBatch batch);
+    }
 
     private final class OfPartition {
         final int index;
@@ -80,6 +88,10 @@ public final class Oracle {
         this.transactions = new TransactionOracle(cluster, chance);
     }
 
+    public void addListener(BatchListener listener) {
+        batchListeners.add(listener);
+    }
+
     private OfPartition of(int partition) {
         return partitions.computeIfAbsent(partition, OfPartition::new);
     }
@@ -88,7 +100,8 @@ public final class Oracle {
         return of(partition).committed.all();
     }
 
-    long startOffset(int partition) {
+    /// The highest log start offset that any replica has had.
+    public long startOffset(int partition) {
         return of(partition).startOffset;
     }
 
@@ -164,6 +177,9 @@ public final class Oracle {
             for (Batch batch : added) {
                 partition.committed.add(batch);
                 if (hasTransactions()) transactions.onCommitted(partition.index, batch, view.log());
+                for (BatchListener listener : batchListeners)
+                    listener.onCommitted(
+                            partition.index, records(view.log(), batch).firstBatch());
             }
             check(
                     partition.committed.endOffset() == view.highWatermark(),

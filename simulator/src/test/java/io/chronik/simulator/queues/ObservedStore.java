@@ -1,0 +1,81 @@
+package io.chronik.simulator.queues;
+
+import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.state.StateStore;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.simulator.queues.model.ObservedProcess;
+import io.chronik.simulator.queues.model.QueueOracle;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// Shows the oracle what a node reads from the real store and writes to it.
+///
+/// The real store gives up only after longer than the faults of a seed last. So this one makes `failurePercent` of
+/// the writes fail as that would: half of them after they were stored.
+record ObservedStore(
+        StateStore store,
+        SimulatedQueue queue,
+        ObservedProcess observed,
+        SimulatedProcess process,
+        SeededRandom chance,
+        int failurePercent)
+        implements StateStore {
+
+    @Override
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
+        return store.read(key, leaderEpoch).thenApply(read -> {
+            cluster().trace("%s reads in epoch %d of partition %d: %s", observed, leaderEpoch, index(key), read);
+            cluster().time().failOn(() -> oracle().onStateRead(observed, index(key), leaderEpoch, read.state()));
+            return read;
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
+        cluster().trace("%s writes in epoch %d of partition %d: %s", observed, leaderEpoch, index(key), write);
+        Runnable onStored = oracle().onStateWrite(observed, index(key), write);
+        boolean fails = !cluster().network().isCalm() && chance.percent(failurePercent);
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        if (fails && chance.percent(50)) {
+            process.afterMs(chance.between(0, 60), () -> fail(result, Errors.COORDINATOR_NOT_AVAILABLE.exception()));
+            return result;
+        }
+        var _ = store.write(key, leaderEpoch, stateEpoch, write).whenComplete((_, failure) -> {
+            if (failure == null) cluster().time().failOn(onStored);
+            if (failure != null) fail(result, failure);
+            else if (fails) fail(result, Errors.COORDINATOR_NOT_AVAILABLE.exception());
+            else result.complete(null);
+            cluster()
+                    .trace(
+                            "%s: write %d of partition %d ends: %s",
+                            observed, write.sequence(), index(key), result.state());
+        });
+        return result;
+    }
+
+    private void fail(CompletableFuture<Void> result, Throwable failure) {
+        oracle().onStateWriteFailed();
+        result.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onReset(Consumer<SharePartitionKey> listener) {
+        store.onReset(listener);
+    }
+
+    private int index(SharePartitionKey key) {
+        return cluster().topics().index(key.topicIdPartition());
+    }
+
+    private Cluster cluster() {
+        return queue.cluster();
+    }
+
+    private QueueOracle oracle() {
+        return queue.oracle();
+    }
+}

@@ -1,0 +1,161 @@
+package io.chronik.simulator.queues;
+
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.simulator.ClientApis;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.queues.model.QueueOracle;
+import io.chronik.simulator.queues.model.RuleHistory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// One share group that consumes all data partitions of a cluster. It has no group coordinator: the partitions' state
+/// is created directly, and each consumer chooses its partitions.
+public final class SimulatedQueue {
+    static final String GROUP = "workers";
+
+    private static final int INITIALIZE_AGAIN_MS = 100;
+
+    /// What a seed adds to the cluster's faults.
+    ///
+    /// @param clockSkewMs how far the wall clock of a process can be ahead
+    /// @param closeConnectionsMs the period at which a node closes its client connections; 0 means never
+    record Conditions(long clockSkewMs, int writeFailurePercent, int closeConnectionsMs, QueueSettings.Limits limits) {
+        static Conditions any(SeededRandom chance) {
+            return new Conditions(
+                    chance.percent(70) ? 0 : chance.between(1, 150),
+                    chance.percent(65) ? 0 : (int) chance.between(1, 15),
+                    chance.percent(50) ? 0 : (int) chance.between(30, 400),
+                    chance.percent(80)
+                            ? QueueSettings.Limits.DEFAULTS
+                            : new QueueSettings.Limits((int) chance.between(2, 12), (int) chance.between(1, 4)));
+        }
+    }
+
+    private final Cluster cluster;
+    private final long seed;
+    private final SeededRandom chance;
+    private final Conditions conditions;
+    private final RuleHistory rules;
+    private final QueueOracle oracle;
+    private final QueueOperator operator;
+    private final Map<Integer, QueueProcess> processes = new HashMap<>();
+    private final List<SimulatedShareConsumer> consumers = new ArrayList<>();
+    private final long[] lastReceivedOffsets;
+    private int initializedCount;
+
+    /// Before the nodes start.
+    public SimulatedQueue(Cluster cluster, long seed) {
+        this.cluster = cluster;
+        this.seed = seed;
+        this.chance = new SeededRandom(seed, "queue");
+        this.conditions = Conditions.any(chance);
+        this.rules = new RuleHistory(new SeededRandom(seed, "group settings"));
+        this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
+        this.operator = new QueueOperator(cluster, new SeededRandom(seed, "queue operator"), rules);
+        this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
+        cluster.oracle().addListener(oracle::onCommitted);
+        cluster.use(
+                new QueueWorkload(cluster.time(), new SeededRandom(seed, "records"), oracle::backlog), this::install);
+    }
+
+    private Map<ApiKeys, ApiHandler> install(ClientApis.Context node) {
+        QueueProcess process =
+                new QueueProcess(this, node, new SeededRandom(chance.random().nextLong(), "process"));
+        processes.put(node.nodeId(), process);
+        return process.reads();
+    }
+
+    public void start() {
+        cluster.trace("%s, from the latest offset: %s, %s", conditions, rules.startsAtLatest(), rules.versions());
+        operator.start();
+        if (conditions.closeConnectionsMs > 0) closeConnections();
+        initialize();
+    }
+
+    /// One partition after the other, through any node, as often as it takes. Then the consumers start.
+    private void initialize() {
+        int partition = initializedCount;
+        if (partition == cluster.topics().dataCount()) {
+            startConsumers();
+            return;
+        }
+        SharePartitionKey key = SharePartitionKey.getInstance(
+                GROUP, cluster.topics().id(partition).topicId(), 0);
+        anyProcess()
+                .ifPresent(process -> process.process().run(() -> {
+                    var _ = process.states()
+                            .create(key, 1, -1)
+                            .thenRun(() -> cluster.time().afterUs(0, () -> {
+                                if (initializedCount != partition) return;
+                                initializedCount++;
+                                initialize();
+                            }));
+                }));
+        cluster.time().afterMs(INITIALIZE_AGAIN_MS, () -> {
+            if (initializedCount == partition) initialize();
+        });
+    }
+
+    private void startConsumers() {
+        int partitionCount = cluster.topics().dataCount();
+        long count = chance.between(partitionCount, 4);
+        for (int id = 0; id < count; id++) {
+            consumers.add(new SimulatedShareConsumer(
+                    id, id % partitionCount, this, new SeededRandom(seed, "consumer " + id)));
+        }
+        consumers.forEach(SimulatedShareConsumer::start);
+    }
+
+    private void closeConnections() {
+        cluster.time().afterMs(chance.between(1, 2L * conditions.closeConnectionsMs), () -> {
+            if (cluster.network().isCalm()) return;
+            anyProcess().ifPresent(process -> process.process().run(process::closeConnections));
+            closeConnections();
+        });
+    }
+
+    public void stop() {
+        consumers.forEach(SimulatedShareConsumer::stop);
+    }
+
+    private Optional<QueueProcess> anyProcess() {
+        return process(chance.pick(cluster.nodes()).id());
+    }
+
+    Optional<QueueProcess> process(int node) {
+        return Optional.ofNullable(processes.get(node))
+                .filter(process -> process.process().isAlive());
+    }
+
+    void onReceived(int partition, long offset) {
+        lastReceivedOffsets[partition] = offset;
+    }
+
+    /// By any consumer.
+    long lastReceivedOffset(int partition) {
+        return lastReceivedOffsets[partition];
+    }
+
+    public QueueOracle oracle() {
+        return oracle;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Conditions conditions() {
+        return conditions;
+    }
+
+    RuleHistory rules() {
+        return rules;
+    }
+}

@@ -1,0 +1,307 @@
+package io.chronik.simulator.queues.model;
+
+import static io.chronik.simulator.oracle.Oracle.check;
+
+import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.oracle.SimulationFailure;
+import io.chronik.simulator.queues.model.Exchange.Ack;
+import io.chronik.simulator.queues.model.ModelRecord.Promise;
+import io.chronik.simulator.queues.model.ModelRecord.Release;
+import io.chronik.simulator.queues.model.ModelRecord.Transaction;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// Checks the queue of one share group, which consumes all data partitions.
+///
+/// - Q1: no record is lost. A leader stores a record as finished only if a consumer that held it has accepted it, its
+///   dead letter is committed, it has failed in a group without a dead-letter topic, or it is aborted or deleted.
+/// - Q2: after an accept is confirmed, neither that leader nor a later one delivers the record.
+/// - Q3: a dead letter is a true copy of a record that has failed.
+/// - Q4: with order per key, a record is delivered only when all earlier ones of its key are finished for good.
+/// - Q5: no record is delivered before its due time or within its back-off.
+/// - Q6: only committed records are delivered, as they were written, and with `read_committed` no aborted ones.
+/// - Q7: every delivery counts, a confirmed release durably, and the count stays within the limit.
+/// - Q8: only a delivery uses an attempt, and none does whose connection the node has closed.
+/// - Q9: a leader gives a record to one consumer at a time, and a node that knows it is not the leader to none.
+/// - Q10: the stored state is proportional to the window, and the state topic is pruned.
+/// - Q11: after recovery, every record is finished.
+///
+/// A promise binds the leader that has made it and all later ones. A replaced leader that has not heard of its
+/// successor yet may still deliver what it has in memory.
+public final class QueueOracle {
+    /// Longer than a running process takes to act on an event.
+    private static final int REACTION_MS = 30;
+
+    private final Cluster cluster;
+    private final RuleHistory rules;
+    private final List<ModelPartition> partitions = new ArrayList<>();
+    private final Set<Situation> seen = EnumSet.noneOf(Situation.class);
+    private final Verdicts verdicts;
+    private final DeliveryChecks deliveries;
+    private final WrittenTopics written;
+    private long observedCount;
+    private int finishedCount;
+
+    /// `clockSkewMs` is how far the wall clock of a node can be ahead of the simulation's.
+    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs) {
+        this.cluster = cluster;
+        this.rules = rules;
+        for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(new ModelPartition(i, rules));
+        this.verdicts = new Verdicts(cluster.oracle()::startOffset, rules.startsAtLatest(), seen);
+        this.deliveries = new DeliveryChecks(seen, clockSkewMs);
+        this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, seen);
+    }
+
+    /// A leader has declared `batch` committed, in any partition of the cluster.
+    public void onCommitted(int partition, RecordBatch batch) {
+        if (cluster.topics().isData(partition)) partitions.get(partition).onCommitted(batch);
+        else written.onCommitted(partition, batch);
+    }
+
+    // ---- Requests and responses ----
+
+    /// Before the node acts on the request.
+    public Exchange onArrived(ObservedProcess node, long connectionId, Exchange.Request request) {
+        List<Exchange.Arrival> states = new ArrayList<>();
+        for (int i = 0; i < partitions.size(); i++) states.add(node.stateOf(i));
+        Exchange exchange = new Exchange(node, request, now(), states);
+        boolean mayHoldAnything = overtakeFetches(node, request.member());
+        for (Ack ack : request.acks()) onArrived(ack, exchange, mayHoldAnything);
+        if (request.endsSession()) {
+            node.endHolds(request.member(), exchange.arrived.timeMs());
+            node.sessions.put(request.member(), connectionId);
+        }
+        if (exchange.fetches()) {
+            node.waitingFetches.add(exchange);
+            node.process.afterMs(rules.fromStart().least(GroupRules::lockMs) - 1, () -> {
+                if (node.waitingFetches.contains(exchange)) verdicts.onOverdue(exchange);
+            });
+        }
+        return exchange;
+    }
+
+    /// True if the member has a fetch without a response.
+    private boolean overtakeFetches(ObservedProcess node, String member) {
+        boolean any = false;
+        for (Exchange fetch : node.waitingFetches) {
+            if (!fetch.member().equals(member)) continue;
+            fetch.overtaken = true;
+            verdicts.onOverdue(fetch);
+            any = true;
+        }
+        return any;
+    }
+
+    private void onArrived(Ack ack, Exchange exchange, boolean mayHoldAnything) {
+        ModelRecord record = partitions.get(ack.partition()).at(ack.offset());
+        if (record == null || ack.type() == Ack.RENEW) return;
+        if (record.heldBySenderOf(exchange) == null && !mayHoldAnything) return;
+        record.accepted |= ack.type() == Ack.ACCEPT;
+        record.rejected |= ack.type() == Ack.REJECT;
+        for (Delivery delivery : record.deliveries) {
+            if (delivery.exchange.node.equals(exchange.node)
+                    && delivery.exchange.member().equals(exchange.member())) delivery.end(exchange.arrived.timeMs());
+        }
+    }
+
+    /// The node has responded. What the response says follows.
+    ///
+    /// @param losesRecords whether it acquires records, and its connection is closed
+    public void onResponse(Exchange exchange, boolean losesRecords) {
+        if (losesRecords) exchange.node.excused.put(exchange.member(), now());
+        exchange.node.waitingFetches.remove(exchange);
+        verdicts.onResponse(exchange);
+    }
+
+    /// The response has the outcome of the request's acknowledgements for `partition`.
+    public void onAcknowledged(Exchange exchange, int partition, boolean confirmed) {
+        for (Ack ack : exchange.request.acks()) {
+            ModelRecord record =
+                    ack.partition() == partition ? partitions.get(partition).at(ack.offset()) : null;
+            if (record != null && confirmed) onConfirmed(ack.type(), record, exchange);
+            else if (record != null) seen.add(Situation.ACKNOWLEDGEMENT_REJECTED);
+        }
+    }
+
+    private void onConfirmed(byte type, ModelRecord record, Exchange exchange) {
+        Delivery held = record.heldBySenderOf(exchange);
+        if (type == Ack.ACCEPT) {
+            finish(record, promise(exchange.node, record.partition, "the confirmed accept"));
+        } else if (type == Ack.REJECT) {
+            record.rejections.add(promise(exchange.node, record.partition, "the confirmed reject"));
+        } else if (held != null && held.tenure != null && held.tenure.equals(exchange.tenure(record.partition))) {
+            if (type == Ack.RELEASE) {
+                Promise promise = promise(exchange.node, record.partition, "the confirmed release");
+                record.release = new Release(promise, held.count, exchange.arrived.timeMs());
+            } else if (type == Ack.RENEW) {
+                held.renew(exchange.arrived.timeMs());
+                seen.add(Situation.RENEWED);
+            }
+        }
+    }
+
+    /// The response acquires the offsets in `counts`, with these delivery counts, and has the records in `contents`.
+    public void onAcquired(Exchange exchange, int partition, Map<Long, Integer> counts, Map<Long, Content> contents) {
+        Exchange.Arrival then = exchange.partitions.get(partition);
+        Exchange.Arrival now = exchange.node.stateOf(partition);
+        check(
+                then.leading() || now.leading() || then.leaderEpoch() != now.leaderEpoch() || now.leaderEpoch() < 0,
+                "Q9: %s acquires records although the node is not the leader",
+                exchange);
+        counts.forEach((offset, count) -> {
+            ModelRecord record = partitions.get(partition).at(offset);
+            if (record == null)
+                throw new SimulationFailure(
+                        "Q6: " + exchange + " acquires " + offset + ", which is no committed record");
+            check(record.content.equals(contents.get(offset)), "Q6: %s is sent as %s", record, contents.get(offset));
+            onDelivered(new Delivery(record, exchange, count, now()));
+        });
+    }
+
+    private void onDelivered(Delivery delivery) {
+        ModelRecord record = delivery.record;
+        cluster.digest().add("delivery", delivery.sent.timeMs(), record.offset, delivery.count);
+        if (!verdicts.isDeleted(record)) deliveries.onDelivered(delivery);
+        verdicts.onStartedBy(record.partition, record.offset);
+        int currentEpoch =
+                cluster.topics().partition(cluster.image(), record.partition).leaderEpoch();
+        if (delivery.tenure != null && delivery.tenure.leaderEpoch < currentEpoch)
+            seen.add(Situation.REPLACED_LEADER_DELIVERED);
+        record.deliveries.add(delivery);
+        delivery.exchange.node.holds.add(delivery);
+        if (record.content.key() != null) checkKeyOrder(delivery);
+    }
+
+    private void checkKeyOrder(Delivery delivery) {
+        ModelRecord record = delivery.record;
+        for (ModelRecord earlier : partitions.get(record.partition).unfinished()) {
+            if (earlier.offset >= record.offset) return;
+            if (!Objects.equals(earlier.content.key(), record.content.key())) continue;
+            if (!earlier.rules.always(GroupRules::keyOrder)) continue;
+            check(verdicts.mayBeFinished(earlier), "Q4: %s overtakes %s", record, earlier);
+            if (earlier.transaction == Transaction.COMMITTED)
+                finish(earlier, promise(delivery.exchange.node, record.partition, "Q4: the next record of its key"));
+        }
+    }
+
+    /// A connection of `member` has closed. Before the node acts on that.
+    public void onDisconnected(ObservedProcess node, String member, long connectionId, boolean byNode) {
+        long nowMs = cluster.time().nowMs();
+        if (byNode) node.excused.put(member, now());
+        boolean endsSession = Objects.equals(node.sessions.get(member), connectionId);
+        List<Delivery> free = node.holds.stream()
+                .filter(hold -> byNode && endsSession && hold.exchange.member().equals(member))
+                .filter(hold -> !hold.isEnded() && hold.heldUntilMs() > nowMs + REACTION_MS)
+                .toList();
+        var _ = overtakeFetches(node, member);
+        node.endHolds(member, nowMs);
+        int pauseCount = node.process.pauseCount();
+        if (free.isEmpty()) return;
+        node.process.afterMs(REACTION_MS, () -> {
+            if (node.process.pauseCount() == pauseCount) free.forEach(hold -> hold.free = true);
+        });
+    }
+
+    // ---- The state store ----
+
+    public void onStateRead(ObservedProcess node, int partition, int leaderEpoch, StoredState state) {
+        Tenure tenure = node.onLoaded(partition, leaderEpoch);
+        tenure.add(state.startOffset(), state.ranges(), state.extension());
+        var _ = finishedIn(tenure, node, partition);
+        if (!state.ranges().isEmpty()) seen.add(Situation.LOADED_UNFINISHED_RECORDS);
+    }
+
+    /// Before the write is sent. Returns what to run when it is confirmed.
+    public Runnable onStateWrite(ObservedProcess node, int partition, StateWrite write) {
+        Tenure tenure = Objects.requireNonNull(node.tenure(partition));
+        tenure.add(write.startOffset(), write.ranges(), write.extension());
+        List<ModelRecord> finished = finishedIn(tenure, node, partition);
+        return () -> {
+            verdicts.onStartedBy(partition, write.startOffset());
+            Promise promise = new Promise(tenure.leaderEpoch, now(), "the state write that finished it");
+            for (ModelRecord record : finished) {
+                record.storedAsFinished = true;
+                finishedCount++;
+                finish(record, promise);
+            }
+        };
+    }
+
+    public void onStateWriteFailed() {
+        seen.add(Situation.STATE_WRITE_FAILED);
+    }
+
+    private List<ModelRecord> finishedIn(Tenure tenure, ObservedProcess node, int partition) {
+        List<ModelRecord> finished = new ArrayList<>();
+        for (ModelRecord record : partitions.get(partition).unfinished()) {
+            if (!tenure.hasFinished(record)) continue;
+            check(verdicts.mayBeFinished(record), "Q1: %s stores as finished: %s", node, record);
+            finished.add(record);
+        }
+        return finished;
+    }
+
+    // ---- Progress ----
+
+    /// The records that are committed and not stored as finished.
+    public int backlog() {
+        return partitions.stream().mapToInt(each -> each.unfinished().size()).sum();
+    }
+
+    /// Rises with each record that is stored as finished.
+    public int finishedCount() {
+        return finishedCount;
+    }
+
+    /// A record that a consumer has yet to see, or whose outcome is not stored.
+    public Optional<?> anyUnfinished() {
+        return partitions.stream()
+                .flatMap(partition -> partition.unfinished().stream())
+                .filter(record -> !verdicts.isDeleted(record))
+                .filter(record ->
+                        record.transaction == Transaction.COMMITTED || !record.rules.ever(GroupRules::readCommitted))
+                .findFirst();
+    }
+
+    public boolean isStateTopicPruned() {
+        return written.isPruned();
+    }
+
+    public Set<Situation> atEnd() {
+        for (ModelPartition partition : partitions) {
+            for (ModelRecord record : partition.records())
+                DeliveryChecks.checkAttempts(record, verdicts.unseenAttempts());
+        }
+        return seen;
+    }
+
+    // ---- Promises ----
+
+    private Promise promise(ObservedProcess node, int partition, String what) {
+        Tenure tenure = node.tenure(partition);
+        if (tenure == null) throw new SimulationFailure(node + " has not read the state before " + what);
+        return new Promise(tenure.leaderEpoch, now(), what);
+    }
+
+    /// A later leader may have delivered the record already. A deleted record can come back on a replica that has not
+    /// deleted it yet.
+    private void finish(ModelRecord record, Promise promise) {
+        if (verdicts.isDeleted(record)) return;
+        for (Delivery delivery : record.deliveries) {
+            check(!promise.binds(delivery), "Q2: %s comes after a later leader's %s: %s", promise, delivery, record);
+        }
+        record.finishes.add(promise);
+    }
+
+    private Moment now() {
+        return new Moment(cluster.time().nowMs(), observedCount++);
+    }
+}

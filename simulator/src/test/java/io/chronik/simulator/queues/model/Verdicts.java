@@ -1,0 +1,75 @@
+package io.chronik.simulator.queues.model;
+
+import io.chronik.simulator.queues.model.ModelRecord.Transaction;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntToLongFunction;
+
+/// Decides whether a leader has a reason to be done with a record.
+final class Verdicts {
+    private final IntToLongFunction logStartOffsets;
+    private final boolean startsAtLatest;
+    private final Set<Situation> seen;
+
+    /// By partition: the group has started at this offset or below.
+    private final Map<Integer, Long> startedBy = new HashMap<>();
+
+    /// Fetches without a response that have waited for so long that a lock of theirs can have ended. If their
+    /// process dies, each may have used an attempt that no response shows.
+    private final List<Exchange> overdue = new ArrayList<>();
+
+    /// `logStartOffsets` gives the highest log start offset that a partition has had on any replica.
+    Verdicts(IntToLongFunction logStartOffsets, boolean startsAtLatest, Set<Situation> seen) {
+        this.startsAtLatest = startsAtLatest;
+        this.logStartOffsets = logStartOffsets;
+        this.seen = seen;
+    }
+
+    void onStartedBy(int partition, long offset) {
+        startedBy.merge(partition, offset, Math::min);
+    }
+
+    void onOverdue(Exchange fetch) {
+        if (!overdue.contains(fetch)) overdue.add(fetch);
+    }
+
+    void onResponse(Exchange fetch) {
+        overdue.remove(fetch);
+    }
+
+    int unseenAttempts() {
+        return overdue.size();
+    }
+
+    boolean isDeleted(ModelRecord record) {
+        return record.offset < logStartOffsets.applyAsLong(record.partition);
+    }
+
+    /// Whether it may become a dead letter.
+    boolean hasFailed(ModelRecord record) {
+        return isGivenUp(record)
+                || (record.content.dueMs() == Content.INVALID_DUE_TIME && record.rules.ever(GroupRules::delay));
+    }
+
+    /// Where the only possible reason is an aborted transaction, this holds the leader to that outcome.
+    boolean mayBeFinished(ModelRecord record) {
+        if (record.accepted || record.deadLettered) return true;
+        if (startsAtLatest && record.offset < startedBy.getOrDefault(record.partition, Long.MAX_VALUE)) return true;
+        if (isGivenUp(record) && !record.rules.always(GroupRules::deadLetters)) return true;
+        if (isDeleted(record)) {
+            seen.add(Situation.DELETED_WHILE_UNFINISHED);
+            return true;
+        }
+        if (record.transaction == Transaction.COMMITTED || !record.rules.ever(GroupRules::readCommitted)) return false;
+        record.takeFor(Transaction.ABORTED);
+        seen.add(Situation.ABORTED_RECORD_SKIPPED);
+        return true;
+    }
+
+    private boolean isGivenUp(ModelRecord record) {
+        return record.rejected || record.attempts() + unseenAttempts() >= record.rules.least(GroupRules::deliveryLimit);
+    }
+}

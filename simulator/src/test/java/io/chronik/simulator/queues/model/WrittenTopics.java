@@ -1,0 +1,96 @@
+package io.chronik.simulator.queues.model;
+
+import static io.chronik.simulator.oracle.Oracle.check;
+
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.SimulatedTopics;
+import io.chronik.simulator.oracle.SimulationFailure;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.coordinator.share.ShareCoordinatorRecordSerde;
+import org.apache.kafka.coordinator.share.generated.ShareSnapshotValue;
+
+/// Checks what nodes commit to the dead-letter topic and to `__share_group_state`.
+public final class WrittenTopics {
+    /// The share coordinator's setting.
+    public static final int UPDATES_PER_SNAPSHOT = 10;
+
+    /// A window is exceeded by less than one batch of a producer.
+    private static final int MAX_BATCH_RECORDS = 3;
+
+    private static final String DEAD_LETTER_HEADER = "__dlq.errors.";
+    private static final ShareCoordinatorRecordSerde SERDE = new ShareCoordinatorRecordSerde();
+
+    private final Cluster cluster;
+    private final List<ModelPartition> partitions;
+    private final RuleHistory.Span rules;
+    private final Verdicts verdicts;
+    private final Set<Situation> seen;
+
+    WrittenTopics(
+            Cluster cluster,
+            List<ModelPartition> partitions,
+            RuleHistory.Span rules,
+            Verdicts verdicts,
+            Set<Situation> seen) {
+        this.cluster = cluster;
+        this.partitions = partitions;
+        this.rules = rules;
+        this.verdicts = verdicts;
+        this.seen = seen;
+    }
+
+    void onCommitted(int partition, RecordBatch batch) {
+        if (isStateTopic(partition)) batch.forEach(this::onState);
+        else if (cluster.topics().name(partition).equals(SimulatedTopics.DEAD_LETTERS))
+            batch.forEach(letter -> onDeadLetter(Content.of(letter)));
+    }
+
+    private void onDeadLetter(Content letter) {
+        String topic = letter.headers().get(DEAD_LETTER_HEADER + "topic");
+        long offset = Long.parseLong(Objects.requireNonNull(letter.headers().get(DEAD_LETTER_HEADER + "offset")));
+        ModelRecord record = null;
+        for (int i = 0; i < partitions.size(); i++) {
+            if (cluster.topics().name(i).equals(topic))
+                record = partitions.get(i).at(offset);
+        }
+        if (record == null) throw new SimulationFailure("Q3: a dead letter of no record: " + letter);
+        check(verdicts.hasFailed(record), "Q3: a dead letter of a record that has not failed: %s", record);
+        check(
+                record.content.isCopiedIn(letter) || verdicts.isDeleted(record),
+                "Q3: %s is no copy of %s",
+                letter,
+                record);
+        record.deadLettered = true;
+        seen.add(Situation.DEAD_LETTER);
+    }
+
+    /// Each unfinished record can have a range of its own, and separates two finished ones.
+    private void onState(Record record) {
+        var value = SERDE.deserialize(record.key(), record.value()).value();
+        if (value == null || !(value.message() instanceof ShareSnapshotValue snapshot)) return;
+        int maxRanges = 2 * (rules.most(GroupRules::window) + MAX_BATCH_RECORDS) + 1;
+        check(snapshot.stateBatches().size() <= maxRanges, "Q10: more than %d ranges: %s", maxRanges, snapshot);
+    }
+
+    /// Whether each partition of the state topic has little more than the last snapshot of each share partition
+    /// and the updates since.
+    boolean isPruned() {
+        for (int index = 0; index < cluster.topics().count(); index++) {
+            if (!isStateTopic(index)) continue;
+            long startOffset = cluster.oracle().startOffset(index);
+            long keptCount = cluster.oracle().committedEndOffset(index) - startOffset;
+            if (keptCount > 2L * partitions.size() * (UPDATES_PER_SNAPSHOT + 1)) return false;
+            if (startOffset > 0) seen.add(Situation.STATE_TOPIC_PRUNED);
+        }
+        return true;
+    }
+
+    private boolean isStateTopic(int partition) {
+        return cluster.topics().name(partition).equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
+    }
+}
