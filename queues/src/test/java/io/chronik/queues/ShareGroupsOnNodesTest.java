@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.net.RawClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -23,6 +27,10 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.WriteShareGroupStateRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -31,6 +39,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ShareGroupsOnNodesTest {
+    private static final int SEGMENT_BYTES = 1 << 20;
+    private static final int RANGES = 10_000;
+
     @Test
     void lagAndResetsReachALeaderOnAnotherNode(@TempDir Path directory) {
         try (QueueCluster cluster = new QueueCluster(directory, 2)) {
@@ -54,6 +65,65 @@ class ShareGroupsOnNodesTest {
                 assertThat(firstOffset(cluster, name)).isEqualTo(7);
             }
         }
+    }
+
+    @Test
+    void pruningFreesTheDisksOfLeaderAndFollower(@TempDir Path directory) throws IOException {
+        try (QueueCluster cluster = new QueueCluster(
+                directory,
+                2,
+                "share.coordinator.state.topic.segment.bytes=" + SEGMENT_BYTES,
+                "share.coordinator.state.topic.prune.interval.ms=100",
+                "share.coordinator.cold.partition.snapshot.interval.ms=100",
+                "log.retention.check.interval.ms=100")) {
+            // Given
+            Uuid jobs = cluster.createQueue("jobs", List.of(1));
+            TopicImage state = cluster.node(1)
+                    .context()
+                    .image()
+                    .topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                    .orElseThrow();
+            // When five segments are written
+            try (RawClient client =
+                    cluster.connect(state.partitions().getFirst().leader())) {
+                for (int i = 0; i < 5 * SEGMENT_BYTES / (20 * RANGES); i++) {
+                    AbstractRequest write = write(jobs, 2L * RANGES * i);
+                    QueueCluster.eventually(() -> assertThat(
+                                    client.send(write, 1).receive(write, 1).errorCounts())
+                            .containsOnlyKeys(Errors.NONE));
+                }
+            }
+            // Then
+            for (int replica : state.partitions().getFirst().replicas()) {
+                Path log = directory
+                        .resolve("node-" + (replica - 1))
+                        .resolve("partitions")
+                        .resolve(state.id() + "-0");
+                QueueCluster.eventually(() -> assertThat(log.toFile().list((_, name) -> name.endsWith(".log")))
+                        .hasSizeBetween(1, 2));
+            }
+        }
+    }
+
+    /// Every second offset from `startOffset` on is finished. A range takes 20 bytes.
+    private static AbstractRequest write(Uuid topicId, long startOffset) {
+        var partition = new WriteShareGroupStateRequestData.PartitionData()
+                .setStateEpoch(99)
+                .setStartOffset(startOffset);
+        for (long offset = startOffset + 1; partition.stateBatches().size() < RANGES; offset += 2) {
+            partition
+                    .stateBatches()
+                    .add(new WriteShareGroupStateRequestData.StateBatch()
+                            .setFirstOffset(offset)
+                            .setLastOffset(offset)
+                            .setDeliveryState((byte) 2));
+        }
+        return new WriteShareGroupStateRequest.Builder(new WriteShareGroupStateRequestData()
+                        .setGroupId("jobs")
+                        .setTopics(List.of(new WriteShareGroupStateRequestData.WriteStateData()
+                                .setTopicId(topicId)
+                                .setPartitions(List.of(partition)))))
+                .build();
     }
 
     @Test
