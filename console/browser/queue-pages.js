@@ -16,6 +16,8 @@ export function testQueuePages({ page, dialog, open, see, button, fill, cells, c
     await some("Dead");
     await look("share-group");
     await page.getByRole("link", { name: "In flight" }).click();
+    await page.getByRole("columnheader", { name: "Lock expires in" }).waitFor();
+    await look("in-flight");
     await page.getByLabel("Offset", { exact: true }).fill("999999");
     await see("No consumer is listed for this offset");
     await page.getByRole("link", { name: "Dead letters" }).click();
@@ -28,7 +30,6 @@ export function testQueuePages({ page, dialog, open, see, button, fill, cells, c
     await see("Would redrive");
     await button("Redrive").click();
     await see("Redrove");
-    await look("dead-letters");
     await open("groups/demo-mailer/settings?filter=backoff");
     await button("Change chronik.share.retry.backoff.ms").click();
     await fill("Value", "soon");

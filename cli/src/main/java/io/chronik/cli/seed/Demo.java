@@ -39,6 +39,10 @@ public final class Demo {
     private static final int SALES_PER_BILL = 2;
 
     private static final int SALES_PER_EMAIL = 5;
+
+    /// The worker holds the emails that it has fetched until its next turn, so some are always in flight.
+    private static final int SALES_PER_MAILING = 15;
+
     private static final int PAST_EMAILS = 50;
     private static final Map<String, String> ONE_HOUR = Map.of("retention.ms", "3600000", "segment.ms", "600000");
 
@@ -123,7 +127,7 @@ public final class Demo {
                 if (queue == null) continue;
                 if (sale % SALES_PER_EMAIL == 0)
                     send(producer, List.of(DemoQueue.email(sale / SALES_PER_EMAIL, System.currentTimeMillis())));
-                queue.work();
+                if (sale % SALES_PER_MAILING == 0) queue.work();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
