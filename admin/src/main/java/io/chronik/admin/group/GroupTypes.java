@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.jspecify.annotations.Nullable;
 
 /// Tells share and streams groups from consumer groups, which have different requests. It asks the groups'
 /// coordinators, because ListGroups would wait for every node.
@@ -24,25 +26,36 @@ public final class GroupTypes {
     /// `SHARE`, `STREAMS` or `CONSUMER` for each name. `CONSUMER` also stands for a classic group, and for one that
     /// is missing or that the user may not describe; the next request reports that.
     public static Map<String, GroupType> of(Admin admin, Collection<String> names) {
-        var share = admin.describeShareGroups(names).describedGroups();
-        var streams = admin.describeStreamsGroups(names).describedGroups();
+        var consumer = admin.describeConsumerGroups(names).describedGroups();
+        // Only these are asked about, because the client logs an error if a cluster has no such groups yet.
+        List<String> others = names.stream()
+                .filter(name -> errorOf(AdminResults.resultFor(name, consumer)) instanceof GroupIdNotFoundException)
+                .toList();
+        var share = admin.describeShareGroups(others).describedGroups();
+        var streams = admin.describeStreamsGroups(others).describedGroups();
         Map<String, GroupType> types = new HashMap<>();
-        for (String name : names) {
+        names.forEach(name -> types.put(name, GroupType.CONSUMER));
+        for (String name : others) {
             if (exists(AdminResults.resultFor(name, share))) types.put(name, GroupType.SHARE);
             else if (exists(AdminResults.resultFor(name, streams))) types.put(name, GroupType.STREAMS);
-            else types.put(name, GroupType.CONSUMER);
         }
         return types;
     }
 
     /// Topics are authorized only after the group was found.
     private static boolean exists(Future<?> description) {
+        Throwable error = errorOf(description);
+        return error == null || error instanceof TopicAuthorizationException;
+    }
+
+    /// The error in the coordinator's response. Throws if there was no response.
+    private static @Nullable Throwable errorOf(Future<?> description) {
         try {
             AdminResults.await(description);
-            return true;
+            return null;
         } catch (Failure e) {
             if (!NotFound.isErrorResponse(e.getCause())) throw e;
-            return e.getCause() instanceof TopicAuthorizationException;
+            return e.getCause();
         }
     }
 }

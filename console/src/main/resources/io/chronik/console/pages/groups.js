@@ -48,7 +48,9 @@ const Groups = view(({ query }) => {
 });
 
 const AnyGroup = view((page) =>
-  Loaded(useData(pathOf("group", page.name, "/type")), ({ type }) => (type === "Share" ? ShareGroup : Group)(page)),
+  Loaded(useData(pathOf("group", page.name, "/type"), { once: true }), ({ type }) =>
+    (type === "Share" ? ShareGroup : Group)(page),
+  ),
 );
 
 export default { path: "groups", title: "Groups", key: "g", order: 30, list: Groups, detail: AnyGroup };
