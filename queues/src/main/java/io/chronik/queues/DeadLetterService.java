@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
@@ -122,17 +121,16 @@ final class DeadLetterService implements RemovalGuard {
 
     @Override
     public boolean appliesRetention(Collection<Partition> partitions) {
-        Map<String, String> dueHeaders = uses().dueHeaders();
-        Set<String> deadLetterTopics = uses().deadLetterTopics();
+        QueueUses now = uses();
         Map<TopicIdPartition, Long> uncopied = deadLetters
                 .ifBuilt()
                 .map(built -> built.report().neededOffsets())
                 .orElse(Map.of());
-        boolean isUnused = dueHeaders.isEmpty() && deadLetterTopics.isEmpty() && uncopied.isEmpty();
-        if (isUnused && retention.ifBuilt().isEmpty()) return false;
-        retention
-                .get()
-                .check(List.copyOf(partitions), new QueueRetention.Needs(dueHeaders, deadLetterTopics, uncopied));
+        // Once built, it keeps running, so that its findings are cleared.
+        if (now.isEmpty() && retention.ifBuilt().isEmpty()) return false;
+        var needs =
+                new QueueRetention.Needs(now.dueHeaders(), now.deadLetterGroups(), now.deadLetterTopics(), uncopied);
+        retention.get().check(List.copyOf(partitions), needs);
         return true;
     }
 

@@ -30,6 +30,10 @@ record QueueUses(
         return found;
     }
 
+    boolean isEmpty() {
+        return dueHeaders.isEmpty() && deadLetterGroups.isEmpty() && deadLetterTopics.isEmpty();
+    }
+
     private void add(ConfigResource resource, Map<String, String> own) {
         String name = resource.name();
         if (resource.type() == ConfigResource.Type.TOPIC && isTrue(own.get(Destination.ENABLE)))

@@ -72,23 +72,17 @@ class DeadLettersTest extends ClusterTestBase {
     void retentionKeepsDelayedRecordsOnEveryReplicaWhileNoConsumerRuns() {
         // Given a group with delays that has read the topic, and an old record that is due in an hour
         TopicPartition later = createTopic("later");
-        TopicPartition unrelated = createTopic("unrelated");
         alter(group("timers"), "share.auto.offset.reset", "earliest");
         alter(group("timers"), "chronik.share.delay.enable", "true");
         produce("later", 1, null);
         try (var consumer = consumer("timers", "later")) {
             take(consumer, 1, AcknowledgeType.ACCEPT);
         }
-        Header due = header("chronik.due", Long.toString(System.currentTimeMillis() + 3_600_000));
-        produce("later", 2, due);
-        produce("unrelated", 2, due);
+        produce("later", 2, dueInAnHour());
 
-        // When both topics expire, twice for the unrelated one, so that the first check is over
+        // When
         alter(topic("later"), "retention.ms", "1");
-        alter(topic("unrelated"), "retention.ms", "1");
-        await("retention has run").until(() -> startOffset(unrelated) == 2);
-        produce("unrelated", 1, null);
-        await("retention has run again").until(() -> startOffset(unrelated) == 3);
+        awaitRetentionChecks();
 
         // Then
         assertThat(startOffset(later)).isLessThanOrEqualTo(1);
@@ -122,10 +116,13 @@ class DeadLettersTest extends ClusterTestBase {
             changeLeader(jobs);
             await("the new leader reports the stall")
                     .untilAsserted(() -> assertThat(findings("jobs")).contains("dlq.jobs does not exist"));
+            alter(topic("jobs"), "retention.ms", "1");
+            awaitRetentionChecks();
             page.run("topic create");
-            await("the stall is over").until(() -> !findings("jobs").contains("stalled"));
+            await("the originals have expired").until(() -> startOffset(jobs) == JOBS);
+            assertThat(findings("jobs")).doesNotContain("stalled");
             assertThat(page.run("chronik consume").out()).contains("__dlq.errors.offset", "job 11");
-            deleteRecords(jobs);
+            alter(topic("jobs"), "retention.ms", "-1");
 
             // When they are redriven in two parts, with a failover between them
             page.runAsShown("--dry-run");
@@ -150,6 +147,27 @@ class DeadLettersTest extends ClusterTestBase {
             }
             page.assertEveryCommandCovered();
         }
+    }
+
+    /// Waits until each node has twice deleted a delayed record of a topic that no group reads. A whole retention check
+    /// has then run on each.
+    private void awaitRetentionChecks() {
+        String topic = cluster.createTopic("unread", 3, 1, Map.of("retention.ms", "1"));
+        List<Header> headers = List.of(dueInAnHour());
+        try (var producer = Clients.producer(cluster)) {
+            for (int round = 1; round <= 2; round++) {
+                long endOffset = round;
+                for (int partition = 0; partition < 3; partition++)
+                    Clients.get(producer.send(new ProducerRecord<>(topic, partition, OLD_MS, "", "", headers)));
+                await("retention has run")
+                        .until(() -> IntStream.range(0, 3)
+                                .allMatch(partition -> startOffset(new TopicPartition(topic, partition)) == endOffset));
+            }
+        }
+    }
+
+    private static Header dueInAnHour() {
+        return header("chronik.due", Long.toString(System.currentTimeMillis() + 3_600_000));
     }
 
     private static boolean holdsDueHeader(Path segment) {

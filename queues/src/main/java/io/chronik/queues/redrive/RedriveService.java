@@ -46,10 +46,14 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         return RedriveRequest.extension();
     }
 
-    /// The group receives a dead letter as a record of the source topic, and anyone who can write to the dead-letter
-    /// topic can make one up. So a redrive needs WRITE on the source topic.
     @Override
     public void authorize(RedriveRequest request, ClientPermissions permissions) {
+        requirePermissions(request, permissions);
+    }
+
+    /// The group receives a dead letter as a record of the source topic, and anyone who can write to the dead-letter
+    /// topic can make one up. So a redrive needs WRITE on the source topic.
+    static void requirePermissions(RedriveRequest request, ClientPermissions permissions) {
         require(
                 permissions,
                 Permission.of(ResourceType.GROUP, AclOperation.READ).on(request.group()));

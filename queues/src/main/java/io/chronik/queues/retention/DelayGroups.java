@@ -2,12 +2,15 @@ package io.chronik.queues.retention;
 
 import io.chronik.queues.deadletter.GroupPositions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out what the share groups with delays read. Thread-safe.
+/// Finds out what share groups read. Thread-safe.
 final class DelayGroups {
     /// The partitions of one DeleteRecords request share a result.
     private static final long REUSE_NS = 250_000_000;
@@ -28,6 +31,14 @@ final class DelayGroups {
         if (latest == null || !latest.headers().equals(headers) || System.nanoTime() - latest.atNs() > REUSE_NS)
             latest = new Described(headers, ask(headers), System.nanoTime());
         return latest.readers();
+    }
+
+    /// Tests whether one of the groups reads a topic, or may do so because its coordinator is silent. Blocks.
+    Predicate<Uuid> topicsOf(Collection<String> groupIds) {
+        var asked = groupIds.stream().map(positions::startOffsets).toList();
+        var known = asked.stream().map(CompletableFuture::join).toList();
+        return topicId -> known.stream()
+                .anyMatch(topics -> topics.isEmpty() || topics.get().containsKey(topicId));
     }
 
     private DelayReaders ask(Map<String, String> headers) {

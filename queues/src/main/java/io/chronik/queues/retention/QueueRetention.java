@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,10 +41,12 @@ public final class QueueRetention {
     /// What may have to be kept.
     ///
     /// @param dueHeaders the name of the due time's header, by share group with delays
+    /// @param deadLetterGroups the share groups that have a dead-letter topic
     /// @param deadLetterTopics the topics that accept dead letters
     /// @param uncopied for each partition, the first failed record that waits for its dead letter
     public record Needs(
             Map<String, String> dueHeaders,
+            Collection<String> deadLetterGroups,
             Collection<String> deadLetterTopics,
             Map<TopicIdPartition, Long> uncopied) {}
 
@@ -75,13 +79,18 @@ public final class QueueRetention {
 
     private void checkAll(List<Partition> partitions, Needs needs) {
         DelayReaders readers = groups.describe(needs.dueHeaders());
+        Predicate<Uuid> hasDeadLetterGroup = groups.topicsOf(needs.deadLetterGroups());
         List<Partition> guarded = new ArrayList<>();
         for (Partition partition : partitions) {
             TopicIdPartition id = partition.id();
             boolean isGuarded = !readers.of(id).isEmpty()
                     || needs.deadLetterTopics().contains(id.topic())
                     || needs.uncopied().containsKey(id);
-            if (isGuarded) guarded.add(partition);
+            // Only the leader knows which records wait for their dead letter. Its log start offset reaches followers.
+            if (!partition.view().leading() && hasDeadLetterGroup.test(id.topicId()))
+                PartitionMaintenance.deleteOldSegments(
+                        partition, partition.view().log().startOffset());
+            else if (isGuarded) guarded.add(partition);
             else PartitionMaintenance.deleteOldSegments(partition, Long.MAX_VALUE);
         }
         List<TopicPartition> oversized = new ArrayList<>();

@@ -55,7 +55,7 @@ public record RecoveryReport(
             return new PartitionReport(
                     topic,
                     partition.id().partition(),
-                    Topic.isInternal(topic) || topic.equals(InternalTopics.SCHEMAS),
+                    InternalTopics.contains(topic),
                     partition.status().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     partition.leader(),
                     partition.log().startOffset(),
