@@ -22,10 +22,10 @@ export function testQueuePages({ page, dialog, open, see, button, fill, cells, c
     await see("No consumer is listed for this offset");
     await page.getByRole("link", { name: "Dead letters" }).click();
     await see("dlq.demo-emails");
-    await fill("Failed since", "yesterday");
+    await fill("Failed since", "yesterday", page);
     await button("Count").click();
     await see("is not a time");
-    await fill("Failed since", "1h");
+    await fill("Failed since", "1h", page);
     await button("Count").click();
     await see("Would redrive");
     await button("Redrive").click();
