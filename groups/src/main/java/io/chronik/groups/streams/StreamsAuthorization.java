@@ -52,7 +52,7 @@ public final class StreamsAuthorization {
                     if (!allowed) request.reject(DESCRIBE_TOPIC.deniedError());
                 }),
                 // Only the coordinator's response says which topics are missing, so StreamsTopicCreator checks this.
-                new PermissionCheck<>(List.of(new Requirement(CREATE_TOPIC, WhenDenied.REJECT_PART)), _ -> {}));
+                new PermissionCheck<>(List.of(new Requirement(CREATE_TOPIC, WhenDenied.REPORT)), _ -> {}));
     }
 
     private static ApiAuthorization<StreamsGroupTopologyDescriptionUpdateRequestData, ApiMessage> updateDescription() {

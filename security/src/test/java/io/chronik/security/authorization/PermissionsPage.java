@@ -66,6 +66,7 @@ final class PermissionsPage {
         return switch (requirement.whenDenied()) {
             case REJECT_REQUEST -> "`" + permission.deniedError() + "`";
             case REJECT_PART -> "`" + permission.deniedError() + "` for the affected entries";
+            case REPORT -> "the request succeeds, and its status says what was not done";
             case OMIT -> "the information is omitted from the response";
         };
     }
