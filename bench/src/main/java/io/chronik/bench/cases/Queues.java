@@ -29,7 +29,7 @@ public final class Queues {
 
     private static final int PARTITIONS = 8;
     private static final int WORKERS = 8;
-    private static final int JOBS_PER_SECOND_OF_RUN = 200_000;
+    private static final int JOBS_PER_SECOND_OF_RUN = 100_000;
     private static final int DELAYED_JOBS = 1_000_000;
 
     private Queues() {}

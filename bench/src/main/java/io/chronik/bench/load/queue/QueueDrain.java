@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /// Measures how fast workers empty a queue. Each round writes a backlog while the workers pause, so the producer takes
 /// no CPU time from the measurement.
 public final class QueueDrain implements AutoCloseable {
-    private static final int WARM_UP_ROUNDS = 2;
     private static final int MEASURED_ROUNDS = 3;
 
     private final Target target;
@@ -44,9 +43,7 @@ public final class QueueDrain implements AutoCloseable {
             var _ = round(jobs / 10);
             return workers.areAllServed();
         });
-        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            var _ = round(jobs);
-        }
+        var _ = round(jobs);
         return Measured.meanOf(
                 Stream.generate(() -> round(jobs)).limit(MEASURED_ROUNDS).toList());
     }
@@ -58,8 +55,10 @@ public final class QueueDrain implements AutoCloseable {
         });
         long beginNs = System.nanoTime();
         CpuSeconds before = target.cpu();
-        workers.awaitAccepted(deliverable += jobs);
+        workers.awaitDelivered(deliverable += jobs);
         double seconds = (System.nanoTime() - beginNs) / 1e9;
+        // The last acknowledgements travel with fetches that wait 500 ms for more records. That time does not count.
+        workers.awaitAccepted(deliverable);
         return Measured.of(
                 jobs,
                 (long) jobs * JobProducer.RECORD_BYTES,

@@ -15,12 +15,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a share group, each on its own thread. They accept every record. A record counts once the broker
-/// has confirmed its acknowledgement.
+/// The members of a share group, each on its own thread. They accept every record. A record counts as accepted
+/// once the broker has confirmed its acknowledgement.
 public final class Workers implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Consumer<ConsumerRecord<byte[], byte[]>> work;
+    private final LongAdder delivered = new LongAdder();
     private final LongAdder accepted = new LongAdder();
     private final Set<Integer> served = ConcurrentHashMap.newKeySet();
 
@@ -48,6 +49,7 @@ public final class Workers implements AutoCloseable {
                 ConsumerRecords<byte[], byte[]> records = poll(consumer);
                 if (!records.isEmpty()) served.add(id);
                 records.forEach(work);
+                delivered.add(records.count());
             }
         } catch (RuntimeException e) {
             failure = e;
@@ -76,6 +78,10 @@ public final class Workers implements AutoCloseable {
     /// Whether each worker has received a record, which shows that it has its assignment.
     public boolean areAllServed() {
         return served.size() == threads.size();
+    }
+
+    public void awaitDelivered(long count) {
+        Topics.await(() -> failure != null || delivered.sum() >= count);
     }
 
     /// Throws if an acknowledgement failed, or if more than `count` records were accepted.
