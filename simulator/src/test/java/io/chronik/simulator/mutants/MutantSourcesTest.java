@@ -2,6 +2,7 @@ package io.chronik.simulator.mutants;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -9,8 +10,10 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillAppliesAndCompiles() {
-        assertAll(Stream.concat(Mutants.ALL.stream(), TailMutants.ALL.stream()).map(mutant -> () -> {
-            var _ = MutantCode.of(mutant);
-        }));
+        assertAll(Stream.of(Mutants.ALL, TailMutants.ALL, QueueMutants.ALL)
+                .flatMap(List::stream)
+                .map(mutant -> () -> {
+                    var _ = MutantCode.of(mutant);
+                }));
     }
 }

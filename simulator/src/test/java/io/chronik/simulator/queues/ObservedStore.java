@@ -27,10 +27,13 @@ record ObservedStore(
 
     @Override
     public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
-        return store.read(key, leaderEpoch).thenApply(read -> {
+        return store.read(key, leaderEpoch).whenComplete((read, failure) -> {
+            if (failure != null) {
+                if (Errors.forException(failure) == Errors.GROUP_ID_NOT_FOUND) observed.onNoState();
+                return;
+            }
             cluster().trace("%s reads in epoch %d of partition %d: %s", observed, leaderEpoch, index(key), read);
             cluster().time().failOn(() -> oracle().onStateRead(observed, index(key), leaderEpoch, read.state()));
-            return read;
         });
     }
 

@@ -127,8 +127,12 @@ final class ShareConnection {
             }
         }
 
+        /// As in Kafka, a share partition without state is an unknown error too.
         private void checkError(Errors error) {
-            check(error != Errors.UNKNOWN_SERVER_ERROR, "G3: the node fails to serve %s", exchange);
+            check(
+                    error != Errors.UNKNOWN_SERVER_ERROR || observed.hasFoundNoState(),
+                    "G3: the node fails to serve %s",
+                    exchange);
         }
     }
 }

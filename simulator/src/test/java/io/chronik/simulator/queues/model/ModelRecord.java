@@ -55,6 +55,10 @@ final class ModelRecord {
     boolean rejected;
     boolean deadLettered;
     boolean storedAsFinished;
+
+    /// A weaker form of `storedAsFinished`: a durable state has had it outside the window.
+    boolean storedOutsideWindow;
+
     private boolean takenForCommitted;
     private boolean takenForAborted;
 

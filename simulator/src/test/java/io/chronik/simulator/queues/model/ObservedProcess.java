@@ -29,6 +29,7 @@ public final class ObservedProcess {
     private final int nodeId;
     private final IntFunction<Optional<Partition>> replicas;
     private final Map<Integer, Tenure> tenures = new HashMap<>();
+    private boolean foundNoState;
 
     public ObservedProcess(int nodeId, SimulatedProcess process, IntFunction<Optional<Partition>> replicas) {
         this.nodeId = nodeId;
@@ -49,6 +50,15 @@ public final class ObservedProcess {
         Tenure next = new Tenure(leaderEpoch, before == null ? 0 : before.number + 1);
         tenures.put(partition, next);
         return next;
+    }
+
+    public void onNoState() {
+        foundNoState = true;
+    }
+
+    /// A replaced share coordinator does not know the states that its successor has created.
+    public boolean hasFoundNoState() {
+        return foundNoState;
     }
 
     /// The latest.

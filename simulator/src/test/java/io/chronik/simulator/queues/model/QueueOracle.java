@@ -187,8 +187,9 @@ public final class QueueOracle {
             if (!Objects.equals(earlier.content.key(), record.content.key())) continue;
             if (!earlier.rules.always(GroupRules::keyOrder)) continue;
             check(verdicts.mayBeFinished(earlier), "Q4: %s overtakes %s", record, earlier);
-            if (earlier.transaction == Transaction.COMMITTED)
-                finish(earlier, promise(delivery.exchange.node, record.partition, "Q4: the next record of its key"));
+            if (earlier.transaction != Transaction.COMMITTED || verdicts.isDeleted(earlier)) continue;
+            check(earlier.storedOutsideWindow, "Q4: %s is delivered before the end of %s is stored", record, earlier);
+            finish(earlier, promise(delivery.exchange.node, record.partition, "Q4: the next record of its key"));
         }
     }
 
@@ -215,7 +216,7 @@ public final class QueueOracle {
     public void onStateRead(ObservedProcess node, int partition, int leaderEpoch, StoredState state) {
         Tenure tenure = node.onLoaded(partition, leaderEpoch);
         tenure.add(state.startOffset(), state.ranges(), state.extension());
-        var _ = finishedIn(tenure, node, partition);
+        whenDurable(tenure, node, partition, state.startOffset()).run();
         if (!state.ranges().isEmpty()) seen.add(Situation.LOADED_UNFINISHED_RECORDS);
     }
 
@@ -223,30 +224,32 @@ public final class QueueOracle {
     public Runnable onStateWrite(ObservedProcess node, int partition, StateWrite write) {
         Tenure tenure = Objects.requireNonNull(node.tenure(partition));
         tenure.add(write.startOffset(), write.ranges(), write.extension());
-        List<ModelRecord> finished = finishedIn(tenure, node, partition);
-        return () -> {
-            verdicts.onStartedBy(partition, write.startOffset());
-            Promise promise = new Promise(tenure.leaderEpoch, now(), "the state write that finished it");
-            for (ModelRecord record : finished) {
-                record.storedAsFinished = true;
-                finishedCount++;
-                finish(record, promise);
-            }
-        };
+        return whenDurable(tenure, node, partition, write.startOffset());
     }
 
     public void onStateWriteFailed() {
         seen.add(Situation.STATE_WRITE_FAILED);
     }
 
-    private List<ModelRecord> finishedIn(Tenure tenure, ObservedProcess node, int partition) {
-        List<ModelRecord> finished = new ArrayList<>();
-        for (ModelRecord record : partitions.get(partition).unfinished()) {
-            if (!tenure.hasFinished(record)) continue;
+    /// Checks the present state of `tenure`, and returns what follows from its being durable.
+    private Runnable whenDurable(Tenure tenure, ObservedProcess node, int partition, long startOffset) {
+        List<ModelRecord> outside = partitions.get(partition).unfinished().stream()
+                .filter(tenure::hasLeftWindow)
+                .toList();
+        List<ModelRecord> finished =
+                outside.stream().filter(tenure::hasFinished).toList();
+        for (ModelRecord record : finished)
             check(verdicts.mayBeFinished(record), "Q1: %s stores as finished: %s", node, record);
-            finished.add(record);
-        }
-        return finished;
+        return () -> {
+            if (startOffset != StoredState.NO_START_OFFSET) verdicts.onStartedBy(partition, startOffset);
+            outside.forEach(record -> record.storedOutsideWindow = true);
+            Promise promise = new Promise(tenure.leaderEpoch, now(), "the stored state that has it as finished");
+            for (ModelRecord record : finished) {
+                record.storedAsFinished = true;
+                finishedCount++;
+                finish(record, promise);
+            }
+        };
     }
 
     // ---- Progress ----

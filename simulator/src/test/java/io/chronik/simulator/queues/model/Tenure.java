@@ -31,12 +31,18 @@ final class Tenure {
         extension = extension.merge(update);
     }
 
-    /// Whether the next leader would certainly not deliver `record`.
-    boolean hasFinished(ModelRecord record) {
+    /// Whether `record` is finished, unless it waits in a backlog or a schedule.
+    boolean hasLeftWindow(ModelRecord record) {
         if (!finishedInRanges.get((int) record.offset)) return false;
         for (ListedRange range : extension.listed()) {
             if (record.isBetween(range.firstOffset(), range.lastOffset())) return false;
         }
+        return true;
+    }
+
+    /// Whether the next leader would certainly not deliver `record`.
+    boolean hasFinished(ModelRecord record) {
+        if (!hasLeftWindow(record)) return false;
         for (StoredBacklog backlog : extension.backlogs()) {
             if (record.content.key() != null && record.isBetween(backlog.firstOffset(), backlog.lastOffset()))
                 return false;

@@ -1,0 +1,125 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/// Deliberate bugs in queues, which the queue simulation must detect. To search for seeds that do, run
+/// `QueueMutants FIRST_SEED COUNT [NAME]`.
+final class QueueMutants {
+    private QueueMutants() {}
+
+    static final List<Mutant> ALL = List.of(
+            mutant(
+                    "any member can acknowledge a record",
+                    "Acknowledgements",
+                    "run == null || !run.isHeldBy(memberId)",
+                    "run == null",
+                    20L),
+            mutant(
+                    "a key is free before its record's end is stored",
+                    "partition/Lifecycle",
+                    "new FinishedKey(journal.ticket(),",
+                    "new FinishedKey(0,",
+                    0L),
+            mutant(
+                    "a record does not wait for its key",
+                    "Intake",
+                    "settings.keyOrder() ? keyHash : RecordScan.NO_KEY",
+                    "RecordScan.NO_KEY",
+                    0L),
+            mutant(
+                    "the delivery limit allows one more attempt",
+                    "partition/Lifecycle",
+                    "if (run.deliveryCount() >= settings.deliveryCountLimit()) {",
+                    "if (run.deliveryCount() > settings.deliveryCountLimit()) {",
+                    0L),
+            mutant(
+                    "delayed records are due early",
+                    "Waits",
+                    "dueIndex.takeDue(dueMs)",
+                    "dueIndex.takeDue(Math.max(dueMs, nowMs + 200))",
+                    4L),
+            mutant(
+                    "a new leader forgets back-offs and due times",
+                    "StoredRuns",
+                    "if (range.notBeforeMs() == 0) return State.READY;",
+                    "if (range.notBeforeMs() >= 0) return State.READY;",
+                    38L),
+            mutant(
+                    "a new leader skips the records that were in flight",
+                    "StoredRuns",
+                    "if (range.firstOffset() > next) runs.add(",
+                    "if (range.firstOffset() < 0) runs.add(",
+                    0L),
+            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 19L),
+            mutant(
+                    "an acknowledgement is confirmed before it is stored",
+                    "ActivePartition",
+                    "if (ticket == 0) onDone",
+                    "if (ticket >= 0) onDone",
+                    1L),
+            mutant(
+                    "read_committed reads up to the high watermark",
+                    "QueueConfig",
+                    "view.lastStableOffset()",
+                    "view.highWatermark()",
+                    27L),
+            mutant(
+                    "a connection that the node closes uses an attempt",
+                    "ShareSession",
+                    "connection.closedByPeer() && ",
+                    "",
+                    1L),
+            mutant(
+                    "a share partition outlasts its leader epoch",
+                    "Leadership",
+                    "view.leading() && view.leaderEpoch() == leaderEpoch",
+                    "true",
+                    0L),
+            mutant(
+                    "a snapshot of the state leaves out the extension",
+                    "StateShard",
+                    "whole ? states.extensionOf(key).merge(change) : change",
+                    "change",
+                    5L),
+            mutant(
+                    "a repeated initialization erases the state",
+                    "StateShard",
+                    "StateTags.replacedEpochOf(request).orElse(storedEpoch) != storedEpoch",
+                    "storedEpoch < 0",
+                    42L),
+            mutant(
+                    "the state topic is never pruned",
+                    "StateRecords",
+                    "first = Math.min(first, entry.snapshotOffset());",
+                    "first = 0;",
+                    0L),
+            mutant(
+                    "a dead letter is written with acks=1",
+                    "PeerTopicClient",
+                    "setAcks((short) -1)",
+                    "setAcks((short) 1)",
+                    0L),
+            mutant(
+                    "a record is archived although the dead-letter topic is closed",
+                    "PartitionOutbox",
+                    "onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));",
+                    "onWritten(new Letters.Batch(dead, org.apache.kafka.common.record.internal.MemoryRecords.EMPTY, 0, 0, false));",
+                    9L));
+
+    public static void main(String[] args) {
+        long first = Long.parseLong(args[0]);
+        for (Mutant mutant : ALL) {
+            if (args.length > 2 && !mutant.name().contains(args[2])) continue;
+            MutantCode code = MutantCode.of(mutant);
+            Optional<String> failure = LongStream.range(first, first + Long.parseLong(args[1]))
+                    .mapToObj(code::runQueue)
+                    .flatMap(Optional::stream)
+                    .findFirst();
+            System.out.println(mutant + ": " + failure.orElse("not found"));
+        }
+    }
+}
