@@ -129,9 +129,13 @@ class ShareFetchOnNodesTest {
                     .alterPartitionReassignments(
                             Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(2, 1, 3)))))
                     .all());
-            AdminResults.await(cluster.admin
-                    .electLeaders(ElectionType.PREFERRED, Set.of(partition))
-                    .partitions());
+            eventually(() -> {
+                var elected = cluster.admin.electLeaders(ElectionType.PREFERRED, Set.of(partition));
+                assertThat(AdminResults.await(elected.partitions())
+                                .getOrDefault(partition, Optional.empty())
+                                .map(Errors::forException))
+                        .isIn(Optional.empty(), Optional.of(Errors.ELECTION_NOT_NEEDED));
+            });
             ShareFetchResponseData redirected = ask(before, ann.fetch().setMaxWaitMs(WAIT_MS));
             // Then
             assertThat(summary(redirected)).isEqualTo("p0 NOT_LEADER_OR_FOLLOWER");
@@ -145,9 +149,10 @@ class ShareFetchOnNodesTest {
     @Test
     void aclsApplyToARunningSession() throws IOException {
         Uuid topic = cluster.createQueue("guarded", List.of(1));
+        cluster.produce("guarded", 1, 1);
         ShareRequests ann = new ShareRequests("guarded", "ann", topic);
         try (RawClient client = cluster.connect(1)) {
-            assertThat(summary(ask(client, ann.fetch(0)))).isEqualTo("p0");
+            assertThat(summary(ask(client, ann.fetch(0).setMaxWaitMs(WAIT_MS)))).isEqualTo("p0 0-0x1");
 
             denyRead(ResourceType.TOPIC);
             eventually(() -> assertThat(summary(ask(client, ann.fetch()))).isEqualTo("p0 TOPIC_AUTHORIZATION_FAILED"));
