@@ -18,9 +18,9 @@ public final class ErrorMessages {
             for (Method method : message.getClass().getMethods()) {
                 if (method.getParameterCount() > 0) continue;
                 if (method.getName().equals("errorMessage")) cut |= cutOwn(message, method);
-                else if (Collection.class.isAssignableFrom(method.getReturnType()))
-                    for (Object element : (Collection<?>) method.invoke(message))
-                        if (element instanceof Message part) cut |= cut(part);
+                else if (Collection.class.isAssignableFrom(method.getReturnType())
+                        && method.invoke(message) instanceof Collection<?> elements)
+                    for (Object element : elements) if (element instanceof Message part) cut |= cut(part);
             }
             return cut;
         } catch (ReflectiveOperationException e) {
