@@ -1,7 +1,6 @@
 package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
-import io.chronik.server.impersonation.Impersonation;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.transport.Dialer;
@@ -100,7 +99,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private PeerLink newLink(Purpose purpose, Supplier<Optional<HostPort>> address, int nodeId) {
         EventLoops on = loopsFor(purpose);
         boolean isClient = AS_CLIENT.contains(purpose);
-        String clientId = isClient ? Impersonation.OF_NODE.clientId() : "chronik-node-" + self;
+        String clientId = isClient ? PeerIdentity.NODE_AS_CLIENT : "chronik-node-" + self;
         int expected = isClient ? PeerIdentity.ANY_NODE : nodeId;
         Dialer dialer = on.dialer(resolver, tls);
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(

@@ -12,6 +12,9 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 record PeerIdentity(String clientId, Optional<String> clusterId, int nodeId) {
     static final int ANY_NODE = -1;
 
+    /// The client id of `Impersonation.OF_NODE`, whose package depends on this one.
+    static final String NODE_AS_CLIENT = "chronik-for-7f000001-4e6f64653a73656c66-chronik-node";
+
     ApiVersionsRequestData greeting() {
         ApiVersionsRequestData greeting =
                 new ApiVersionsRequestData().setClientSoftwareName("chronik").setClientSoftwareVersion("node");
