@@ -147,6 +147,16 @@ class ShareFetchOnNodesTest {
     }
 
     @Test
+    void aGroupThatDoesNotExistGetsAnErrorWhateverItsName() throws IOException {
+        Uuid topic = cluster.createQueue("odd", List.of(1));
+        try (RawClient client = cluster.connect(1)) {
+            for (String group : List.of("", " ", "a:b:0", "\0\n", "g".repeat(Short.MAX_VALUE)))
+                eventually(() ->
+                        assertThat(summary(fetch(client, group, "ann", topic))).isEqualTo("p0 UNKNOWN_SERVER_ERROR"));
+        }
+    }
+
+    @Test
     void aclsApplyToARunningSession() throws IOException {
         Uuid topic = cluster.createQueue("guarded", List.of(1));
         cluster.produce("guarded", 1, 1);

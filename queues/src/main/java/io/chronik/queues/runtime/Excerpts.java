@@ -22,7 +22,11 @@ final class Excerpts {
 
     private static final long RETRY_MS = 1_000;
 
-    private record Kept(LogExcerpt excerpt, long readMs) {}
+    /// A fetch ends at the first record that needs the disk. With small reads, records that are due or released here
+    /// and there would be delivered one per request.
+    private static final int MIN_DISK_READ_BYTES = 256 * 1024;
+
+    private record Kept(LogExcerpt excerpt, long readMs, boolean fromDisk) {}
 
     private record Failure(long offset, ApiError error, long failedMs) {}
 
@@ -54,12 +58,14 @@ final class Excerpts {
             if (known.read().endOffset() >= wantedEnd || known.read().readOffset() == request.offset()) return known;
         }
         if (errorAt(request.offset()) != null) return known;
+        // Asking the page cache takes system calls, which every waiting fetch would repeat during a read.
+        if (readsFromDisk && !request.log().isInMemory(request.offset())) return known;
         if (request.needsDisk()) {
-            if (known == null) readFromDisk(request);
+            if (known == null) readFromDisk(request.ofAtLeast(MIN_DISK_READ_BYTES));
             return known;
         }
         try {
-            return keep(LogExcerpt.read(request, false));
+            return keep(LogExcerpt.read(request, false), false);
         } catch (LogDamaged | LogFailure | OffsetOutOfRange thrown) {
             onFailed(request, thrown);
             return known;
@@ -85,11 +91,15 @@ final class Excerpts {
         MemoryPool memory = leadership.context().memory();
         int maxKept = memory.fits(memory.limit().bytes() / 2) ? KEPT : 0;
         long nowMs = nowMs();
-        for (int i = 0; i < kept.size(); ) {
-            if (kept.size() > maxKept || nowMs - kept.get(i).readMs > FRESH_MS)
-                kept.remove(i).excerpt.close();
-            else i++;
-        }
+        for (int i = kept.size() - 1; i >= 0; i--)
+            if (nowMs - kept.get(i).readMs > FRESH_MS) kept.remove(i).excerpt.close();
+        while (kept.size() > maxKept) kept.remove(indexToDrop()).excerpt.close();
+    }
+
+    /// The least recently used excerpt, except that those from the disk cost more to read again, and so go last.
+    private int indexToDrop() {
+        for (int i = 0; i < kept.size() - 1; i++) if (!kept.get(i).fromDisk) return i;
+        return 0;
     }
 
     void clear() {
@@ -118,7 +128,6 @@ final class Excerpts {
 
     /// One read at a time. Whoever wanted another offset asks again after it.
     private void readFromDisk(LogExcerpt.Request request) {
-        if (readsFromDisk) return;
         readsFromDisk = true;
         int askedIn = generation;
         leadership.context().diskReaders().execute(() -> {
@@ -136,7 +145,7 @@ final class Excerpts {
         try {
             LogExcerpt excerpt = LogExcerpt.read(request, true);
             return () -> {
-                if (askedIn == generation) keep(excerpt);
+                if (askedIn == generation) keep(excerpt, true);
                 else excerpt.close();
             };
         } catch (RuntimeException thrown) {
@@ -144,9 +153,9 @@ final class Excerpts {
         }
     }
 
-    private LogExcerpt keep(LogExcerpt excerpt) {
+    private LogExcerpt keep(LogExcerpt excerpt, boolean fromDisk) {
         if (failure != null && excerpt.read().covers(failure.offset)) failure = null;
-        kept.add(new Kept(excerpt, nowMs()));
+        kept.add(new Kept(excerpt, nowMs(), fromDisk));
         return excerpt;
     }
 

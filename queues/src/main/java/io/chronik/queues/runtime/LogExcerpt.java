@@ -10,18 +10,23 @@ import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.server.net.response.SliceLoader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Consecutive batches of a log. Small batches, and those whose records are needed, are copied to the heap. Of the
-/// others only the headers are read, and the excerpt keeps their slice open. Records are acquired and sent from the
-/// same excerpt, so retention and compaction cannot come in between.
+/// others only the headers are read. Unless it is a small copy, the excerpt keeps its slice open for sending. Records
+/// are acquired and sent from the same excerpt, so retention and compaction cannot come in between.
 final class LogExcerpt implements AutoCloseable {
     /// Below this size, reading the headers one by one costs more than copying the batches.
     private static final int SMALL_BATCH_BYTES = 2 * 1024;
 
     private static final int MAX_COPIED_BYTES = 256 * 1024;
+
+    /// Large batches whose records are needed. It holds a few fetches of a consumer with default settings.
+    private static final int MAX_SCANNED_BYTES = 1 << 20;
+
     private static final int MAX_HEADERS = 1024;
     private static final int HEADERS_PER_BUFFER = 32;
     private static final int HEAP_BYTES_PER_BATCH = 64;
@@ -38,9 +43,13 @@ final class LogExcerpt implements AutoCloseable {
             return !log.isInMemory(offset) && !log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES);
         }
 
+        Request ofAtLeast(int minBytes) {
+            return new Request(log, offset, endOffset, Math.max(maxBytes, minBytes), withRecords, readCommitted);
+        }
+
         /// Throws `OffsetOutOfRange`, [LogDamaged] or [LogFailure].
         LogSlice slice() {
-            return log.read(offset, endOffset, withRecords ? Math.min(maxBytes, MAX_COPIED_BYTES) : maxBytes, true);
+            return log.read(offset, endOffset, withRecords ? Math.min(maxBytes, MAX_SCANNED_BYTES) : maxBytes, true);
         }
 
         private List<AbortedTransaction> aborted(long toOffset) {
@@ -49,15 +58,22 @@ final class LogExcerpt implements AutoCloseable {
     }
 
     private final LogRead read;
-    /// Null if the batches are on the heap.
+    /// Null if the batches are sent from the heap.
     private final @Nullable LogSlice slice;
 
     private final int copiedBytes;
 
-    private LogExcerpt(LogRead read, @Nullable LogSlice slice, int copiedBytes) {
+    private final boolean hasRecords;
+    private final boolean wasInMemory;
+
+    private LogExcerpt(Request request, LogRead read, @Nullable LogSlice slice, int copiedBytes) {
         this.read = read;
         this.slice = slice;
         this.copiedBytes = copiedBytes;
+        this.hasRecords = slice == null || request.withRecords;
+        // The log errs towards "not in memory" for the oldest batch there. Trusting the slice alone would make the
+        // excerpt look outdated at once, and have it read again and again.
+        this.wasInMemory = slice != null && slice.isInMemory() && request.log.isInMemory(request.offset);
     }
 
     /// Throws like [Request#slice].
@@ -69,12 +85,12 @@ final class LogExcerpt implements AutoCloseable {
         try {
             // Compaction can leave a range without any batch.
             if (slice.sizeBytes() == 0)
-                return new LogExcerpt(new LogRead(request.offset, request.endOffset, List.of()), null, 0);
-            if (request.withRecords) return copied(request, slice.copy());
+                return new LogExcerpt(request, new LogRead(request.offset, request.endOffset, List.of()), null, 0);
+            if (request.withRecords && slice.sizeBytes() <= MAX_COPIED_BYTES) return copied(request, slice.copy());
             if (BatchHeader.sizeBytes(copy(slice, 0, BatchHeader.SIZE), 0) < SMALL_BATCH_BYTES)
                 return copied(request, copy(slice, 0, Math.min(slice.sizeBytes(), MAX_COPIED_BYTES)));
-            if (load) SliceLoader.load(slice, 0);
-            LogExcerpt excerpt = ofHeaders(request, slice);
+            if (load && !request.withRecords) SliceLoader.load(slice, 0);
+            LogExcerpt excerpt = request.withRecords ? ofRecords(request, slice) : ofHeaders(request, slice);
             keepsSlice = true;
             return excerpt;
         } catch (IOException failure) {
@@ -89,7 +105,30 @@ final class LogExcerpt implements AutoCloseable {
         if (read.batches().isEmpty()) throw damaged(request);
         List<AbortedTransaction> aborted = request.aborted(read.endOffset());
         if (!aborted.isEmpty()) read = LogRead.of(request.offset, bytes, aborted);
-        return new LogExcerpt(read, null, bytes.capacity());
+        return new LogExcerpt(request, read, null, bytes.capacity());
+    }
+
+    /// Copies in pieces, because G1 gives a buffer of half a region or more whole regions of its own.
+    private static LogExcerpt ofRecords(Request request, LogSlice slice) throws IOException {
+        List<ByteBuffer> pieces = new ArrayList<>();
+        long endOffset = request.offset;
+        int copiedBytes = 0;
+        for (int position = 0; slice.sizeBytes() - position >= BatchHeader.SIZE; ) {
+            long firstBytes = BatchHeader.sizeBytes(copy(slice, position, BatchHeader.SIZE), 0);
+            int pieceBytes = (int) Math.min(slice.sizeBytes() - position, Math.max(firstBytes, MAX_COPIED_BYTES));
+            ByteBuffer piece = copy(slice, position, pieceBytes);
+            int at = 0;
+            for (; BatchHeader.isWhole(piece, at); at += (int) BatchHeader.sizeBytes(piece, at))
+                endOffset = BatchHeader.lastOffset(piece, at) + 1;
+            if (at == 0) break;
+            pieces.add(piece.limit(at));
+            copiedBytes += pieceBytes;
+            position += at;
+        }
+        if (pieces.isEmpty()) throw damaged(request);
+        LogRead.Builder read = new LogRead.Builder(request.offset, request.aborted(endOffset));
+        for (ByteBuffer piece : pieces) for (int at = 0; at < piece.limit(); ) at += read.add(piece, at);
+        return new LogExcerpt(request, read.build(), slice, copiedBytes);
     }
 
     private static LogExcerpt ofHeaders(Request request, LogSlice slice) throws IOException {
@@ -110,7 +149,7 @@ final class LogExcerpt implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             var _ = read.add(headers, i * BatchHeader.SIZE);
         }
-        return new LogExcerpt(read.build(), slice, headers.capacity());
+        return new LogExcerpt(request, read.build(), slice, headers.capacity());
     }
 
     private static LogDamaged damaged(Request request) {
@@ -128,12 +167,16 @@ final class LogExcerpt implements AutoCloseable {
     }
 
     boolean hasRecords() {
-        return slice == null;
+        return hasRecords;
+    }
+
+    boolean hasSlice() {
+        return slice != null;
     }
 
     /// Whether its bytes were in the log's tail when it was read, but may have left the memory since.
     boolean hasLeftMemory(LogView log, long offset) {
-        return slice != null && slice.isInMemory() && !log.isInMemory(offset);
+        return wasInMemory && !log.isInMemory(offset);
     }
 
     long heapBytes() {
@@ -161,10 +204,12 @@ final class LogExcerpt implements AutoCloseable {
 
     /// `sizeBytes` from the start of `first` on. They must not be written to.
     ByteBuffer bytes(LogRead.Batch first, int sizeBytes) throws IOException {
-        return slice == null ? first.bytes().slice(first.at(), sizeBytes) : copy(slice, first.position(), sizeBytes);
+        boolean inOnePiece = hasRecords && sizeBytes <= first.bytes().limit() - first.at();
+        if (slice == null || inOnePiece) return first.bytes().slice(first.at(), sizeBytes);
+        return copy(slice, first.position(), sizeBytes);
     }
 
-    /// Like [#bytes], as a slice that the caller must close. Only without [#hasRecords].
+    /// Like [#bytes], as a slice that the caller must close. Only with [#hasSlice].
     LogSlice slice(LogRead.Batch first, int sizeBytes) {
         return Objects.requireNonNull(slice).part(first.position(), sizeBytes, first.baseOffset());
     }

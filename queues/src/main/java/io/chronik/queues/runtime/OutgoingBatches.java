@@ -61,7 +61,7 @@ final class OutgoingBatches {
                 ByteBuffer whole = first.excerpt.bytes(first.batch, first.batch.sizeBytes());
                 pieces.add(rebuilt(whole, acquiredIn(first.batch, ranges, range)));
                 end++;
-            } else if (runBytes == sizeBytes && !first.excerpt.hasRecords()) {
+            } else if (runBytes == sizeBytes && first.excerpt.hasSlice()) {
                 return new SliceRecords(first.excerpt.slice(first.batch, runBytes));
             } else {
                 pieces.add(first.excerpt.bytes(first.batch, runBytes));

@@ -95,7 +95,7 @@ final class RecordFeed {
             if (read == null) return offset;
             int beforeBytes = outgoing.sizeBytes();
             outgoing.add(excerpt, partition.acquire(acquisition, read, nowMs));
-            if (!excerpt.hasRecords() && outgoing.sizeBytes() - beforeBytes >= LARGE_SLICE_BYTES) return offset;
+            if (excerpt.hasSlice() && outgoing.sizeBytes() - beforeBytes >= LARGE_SLICE_BYTES) return offset;
             if (isNew) scannedBytes += sizeBytes(read);
         }
     }

@@ -11,6 +11,7 @@ import io.chronik.log.ManualSyncer;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
@@ -79,6 +80,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     final ShareSessions sessions;
     ReadPermissions permissions = ReadPermissions.ALL;
     Outbox.Listener deadLetterListener = (_, _) -> {};
+    int diskReads;
 
     private final ManualSyncer syncer = new ManualSyncer();
     private final FileLogStore logs;
@@ -89,13 +91,17 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     private int changes;
 
     QueueNode(Path directory) {
-        logs = FileLogStore.open(new FileDisk(), directory, LogStoreOptions.defaults(), this);
+        this(new FileDisk(), directory, LogSettings.defaults());
+    }
+
+    QueueNode(Disk disk, Path directory, LogSettings logSettings) {
+        logs = FileLogStore.open(disk, directory, LogStoreOptions.defaults(), this);
         PartitionImage here = PartitionImage.fresh(List.of(1), List.of(1));
         image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES))
                 .apply(new Command.CreateTopic("jobs", TOPIC_ID, Collections.nCopies(2, here), new TreeMap<>()));
         for (int index = 0; index < 2; index++) {
             TopicIdPartition id = new TopicIdPartition(TOPIC_ID, index, "jobs");
-            var log = logs.openOrCreate(id, LogSettings.defaults(), 0);
+            var log = logs.openOrCreate(id, logSettings, 0);
             replicas.add(new Partition(id, 1, time.pausableLane(), this::nowMs, log, syncer, new NoPeers(), 1, 1, 0));
             assign(index, 1);
             store.initialize(key(index), 0);
@@ -103,7 +109,10 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
         Lane diskReaders = time.lane();
         partitions = SharePartitions.start(new RuntimeContext(
                 _ -> time.pausableLane(),
-                diskReaders::execute,
+                task -> {
+                    diskReads++;
+                    diskReaders.execute(task);
+                },
                 this::nowMs,
                 new PartitionLookup(() -> image, id -> Optional.of(replicas.get(id.partition()))),
                 (_, _, _) -> config,
@@ -191,6 +200,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     final class Member {
         final ShareRequests requests;
         final RecordedConnection connection = new RecordedConnection();
+        int version = 2;
 
         private Member(String id) {
             requests = new ShareRequests(GROUP, id, TOPIC_ID);
@@ -205,7 +215,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
         }
 
         private RecordedRequest send(ApiKeys api, ApiMessage data, ApiHandler handler) {
-            RecordedRequest request = new RecordedRequest(RecordedRequest.received(api, 2, data), connection);
+            RecordedRequest request = new RecordedRequest(RecordedRequest.received(api, version, data), connection);
             handler.handle(request);
             time.settle();
             return request;

@@ -27,6 +27,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SentRecordsTest extends OnQueueNode {
@@ -48,6 +49,20 @@ class SentRecordsTest extends OnQueueNode {
         assertThat(sentOffsets(strict)).containsExactly(4L, 5L);
         assertThat(summary(scattered)).isEqualTo("p0 0-0x2 5-7x1");
         assertThat(sentOffsets(scattered)).containsExactly(0L, 1L, 4L, 5L, 6L, 7L);
+    }
+
+    /// The records are read in pieces for their keys. One batch is larger than a piece.
+    @Test
+    void batchesWhoseKeysAreReadArriveWhole() {
+        node.configure(settings(100, false, QueueSettings.Backoff.OFF, QueueSettings.Delay.OFF, true));
+        for (int i = 0; i < 7; i++) node.produce(0, 1, i == 3 ? 300_000 : 100_000);
+
+        ShareFetchResponseData first = fetched(ann.await());
+        ann.send(ann.requests.acknowledge(0, batch(0, 4, RELEASE), batch(6, 6, RELEASE)));
+        ShareFetchResponseData second = fetched(ann.await());
+
+        assertThat(sentOffsets(first)).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(sentOffsets(second)).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
     }
 
     @Test
@@ -132,13 +147,14 @@ class SentRecordsTest extends OnQueueNode {
 
     /// A consumer reports an acquired offset without a record as a gap, and the record would be lost.
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void everyAcquiredRecordIsInItsResponse(int seed) {
+    @CsvSource({"1, false", "2, false", "3, false", "4, true", "5, true"})
+    void everyAcquiredRecordIsInItsResponse(int seed, boolean readsRecords) {
+        node.configure(settings(2_000, false, QueueSettings.Backoff.OFF, QueueSettings.Delay.OFF, readsRecords));
         Random random = new Random(seed);
         long produced = 0;
         for (int i = 0; i < 40; i++) {
             int count = 1 + random.nextInt(40);
-            node.produce(0, count, random.nextBoolean() ? 5 : 900);
+            node.produce(0, count, random.nextBoolean() ? 5 : readsRecords ? 3_000 : 900);
             produced += count;
         }
         TreeSet<Long> accepted = new TreeSet<>();

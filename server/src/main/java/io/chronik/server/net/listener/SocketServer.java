@@ -69,8 +69,7 @@ public final class SocketServer {
     }
 
     /// While `closing` is true, a connection that ends may have been shut down by another process on this node's
-    /// behalf,
-    /// and does not count as closed by its peer.
+    /// behalf, and does not count as closed by its peer.
     public void closedExternallyWhile(BooleanSupplier closing) {
         closedExternally = closing;
     }
