@@ -38,8 +38,9 @@ final class NodeTelemetry implements AutoCloseable {
 
     NodeTelemetry(ClusterContext cluster) {
         this.cluster = cluster;
-        this.inventory = new ClientInventory(cluster.nodeId(), cluster.memory().pool(MemoryKind.CLIENTS));
-        this.observer = new TrafficObserver(inventory, cluster.metadata()::image, System::nanoTime);
+        this.inventory = new ClientInventory(
+                cluster.nodeId(), cluster.memory().pool(MemoryKind.CLIENTS), cluster.metadata()::image);
+        this.observer = new TrafficObserver(inventory, System::nanoTime);
     }
 
     private TelemetryApis newApis() {

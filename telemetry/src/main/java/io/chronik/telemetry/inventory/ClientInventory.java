@@ -6,6 +6,8 @@ import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
 import io.chronik.base.MemoryPool;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -18,15 +20,17 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The clients of one node, and the memory that they take. A client stays for 15 minutes after its last connection
 /// has closed.
 ///
 /// At the limit, room is made at the expense of the origin, a user at an address, that takes the most. So a program
-/// that invents client ids, topics or metrics displaces only its own entries. Thread-safe; the lock is taken only
-/// when something is added or listed.
+/// that invents client ids, topics or metrics cannot displace the connected clients of others. Thread-safe; the
+/// lock is taken only when something is added or listed.
 public final class ClientInventory {
     static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(15);
     static final int MAX_CLIENTS = 20_000;
@@ -67,6 +71,7 @@ public final class ClientInventory {
 
     private final int nodeId;
     private final MemoryPool memory;
+    private final Supplier<ClusterImage> image;
     private final Map<ClientKey, Entry> entries = new HashMap<>();
     private final Map<String, Origin> origins = new HashMap<>();
     private final TreeSet<Origin> bySize = new TreeSet<>(
@@ -74,10 +79,18 @@ public final class ClientInventory {
     private final Map<Drop, LongAdder> drops = new EnumMap<>(Drop.class);
     private volatile @Nullable Long lastDropNs;
 
-    public ClientInventory(int nodeId, MemoryPool memory) {
+    public ClientInventory(int nodeId, MemoryPool memory, Supplier<ClusterImage> image) {
         this.nodeId = nodeId;
         this.memory = memory;
+        this.image = image;
         for (Drop kind : Drop.values()) drops.put(kind, new LongAdder());
+    }
+
+    @Nullable
+    TopicImage findTopic(Object nameOrId) {
+        return nameOrId instanceof Uuid id
+                ? image.get().topicsById().get(id)
+                : image.get().topicsByName().get((String) nameOrId);
     }
 
     /// Null if there is no room for the client.
@@ -236,7 +249,10 @@ public final class ClientInventory {
                 else current.add(new Listed(entry.client, nodeId, entry.connections));
             }
         }
-        current.forEach(listed -> listed.client.expire(nowNs));
+        for (Listed listed : current) {
+            listed.client.expire(nowNs);
+            listed.client.removeDeletedTopics();
+        }
         current.sort(Comparator.comparing(listed -> listed.connections == 0));
         return current;
     }

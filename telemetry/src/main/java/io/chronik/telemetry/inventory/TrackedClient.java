@@ -7,6 +7,7 @@ import io.chronik.admin.client.ClientInfo.ErrorCount;
 import io.chronik.admin.client.ClientInfo.PushedMetric;
 import io.chronik.admin.client.ClientInfo.Reported;
 import io.chronik.admin.client.ClientInfo.Role;
+import io.chronik.metadata.TopicImage;
 import io.chronik.telemetry.payload.DecodedPush;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,20 +64,33 @@ final class TrackedClient {
         if (nowNs - lastRequestNs > TimeUnit.MILLISECONDS.toNanos(100)) lastRequestNs = nowNs;
     }
 
+    /// Adds the topic if it is new. Null if it does not exist, or if there is no room.
     @Nullable
-    TopicActivity findTopic(Role role, Object nameOrId) {
-        return requireNonNull(topics.get(role)).get(nameOrId);
-    }
-
-    /// Null if there is no room.
-    @Nullable
-    TopicActivity addTopic(Role role, Object nameOrId, String name, long nowNs) {
-        TopicActivity added = new TopicActivity(name, role);
+    TopicActivity topic(Role role, Object nameOrId, long nowNs) {
+        Map<Object, TopicActivity> ofRole = requireNonNull(topics.get(role));
+        TopicActivity known = ofRole.get(nameOrId);
+        if (known != null) return known;
+        TopicImage topic = inventory.findTopic(nameOrId);
+        if (topic == null) return null;
+        TopicActivity added = new TopicActivity(topic.name(), role);
         if (!reserve(bytesOf(added), nowNs)) return null;
-        TopicActivity earlier = requireNonNull(topics.get(role)).putIfAbsent(nameOrId, added);
+        TopicActivity earlier = ofRole.putIfAbsent(nameOrId, added);
         if (earlier == null) return added;
         inventory.release(this, bytesOf(added));
         return earlier;
+    }
+
+    /// Returns whether there were any.
+    boolean removeDeletedTopics() {
+        long freedBytes = 0;
+        for (Map<Object, TopicActivity> ofRole : topics.values()) {
+            for (var entry : ofRole.entrySet()) {
+                if (inventory.findTopic(entry.getKey()) == null && ofRole.remove(entry.getKey(), entry.getValue()))
+                    freedBytes += bytesOf(entry.getValue());
+            }
+        }
+        if (freedBytes > 0) inventory.release(this, freedBytes);
+        return freedBytes > 0;
     }
 
     private static long bytesOf(TopicActivity topic) {
@@ -93,6 +107,7 @@ final class TrackedClient {
     private boolean reserve(long bytes, long nowNs) {
         if (nowNs - retryNs >= 0) {
             if (inventory.reserve(this, bytes, false, nowNs)) return true;
+            if (removeDeletedTopics() && inventory.reserve(this, bytes, false, nowNs)) return true;
             retryNs = nowNs + TimeUnit.SECONDS.toNanos(1);
         }
         inventory.onDropped(Drop.ACTIVITY, 1, nowNs);

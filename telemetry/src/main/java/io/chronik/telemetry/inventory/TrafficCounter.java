@@ -1,11 +1,8 @@
 package io.chronik.telemetry.inventory;
 
 import io.chronik.admin.client.ClientInfo.Role;
-import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.TopicImage;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -19,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds the bytes, errors and latencies in requests and responses to their client. For records without errors it
 /// allocates nothing, and looks up each topic once. Thread-safe.
-record TrafficCounter(TrackedClient client, Supplier<ClusterImage> image) {
+record TrafficCounter(TrackedClient client) {
     /// Every healthy member of a group gets these.
     private static final Set<Errors> ROUTINE = EnumSet.of(
             Errors.NONE,
@@ -101,13 +98,7 @@ record TrafficCounter(TrackedClient client, Supplier<ClusterImage> image) {
 
     /// Null for a topic that does not exist, or that there is no room for.
     private @Nullable TopicActivity topic(Role role, @Nullable String name, Uuid id, long nowNs) {
-        Object nameOrId = name != null && id.equals(Uuid.ZERO_UUID) ? name : id;
-        TopicActivity known = client.findTopic(role, nameOrId);
-        if (known != null) return known;
-        TopicImage topic = nameOrId instanceof String text
-                ? image.get().topicsByName().get(text)
-                : image.get().topicsById().get(id);
-        return topic == null ? null : client.addTopic(role, nameOrId, topic.name(), nowNs);
+        return client.topic(role, name != null && id.equals(Uuid.ZERO_UUID) ? name : id, nowNs);
     }
 
     private static long sizeOf(@Nullable BaseRecords records) {

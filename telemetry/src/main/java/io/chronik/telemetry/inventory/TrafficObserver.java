@@ -1,6 +1,5 @@
 package io.chronik.telemetry.inventory;
 
-import io.chronik.metadata.ClusterImage;
 import io.chronik.server.api.RequestObserver;
 import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.net.ClientConnection;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -29,16 +27,14 @@ public final class TrafficObserver implements RequestObserver {
             new RateLimitedLogger(LoggerFactory.getLogger(TrafficObserver.class), Level.WARN);
 
     private final ClientInventory inventory;
-    private final Supplier<ClusterImage> image;
     private final LongSupplier clockNs;
 
     /// By connection id. Empty for a client that the inventory had no room for.
     private final Map<Long, Optional<TrafficCounter>> counters = new ConcurrentHashMap<>();
 
     /// `clockNs` is the clock of [ClientRequest#receivedNs].
-    public TrafficObserver(ClientInventory inventory, Supplier<ClusterImage> image, LongSupplier clockNs) {
+    public TrafficObserver(ClientInventory inventory, LongSupplier clockNs) {
         this.inventory = inventory;
-        this.image = image;
         this.clockNs = clockNs;
     }
 
@@ -56,8 +52,7 @@ public final class TrafficObserver implements RequestObserver {
     private Optional<TrafficCounter> open(ClientRequest request) {
         long id = request.connection().id();
         TrackedClient client = inventory.onConnected(ClientKey.of(request), request.receivedNs());
-        Optional<TrafficCounter> counter =
-                client == null ? Optional.empty() : Optional.of(new TrafficCounter(client, image));
+        Optional<TrafficCounter> counter = Optional.ofNullable(client).map(TrafficCounter::new);
         counters.put(id, counter);
         request.connection().onClose(() -> {
             counters.remove(id);

@@ -7,12 +7,15 @@ import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.telemetry.inventory.ClientKey;
 import io.chronik.telemetry.inventory.TrafficObserver;
+import io.chronik.telemetry.payload.DecodedPush;
 import io.chronik.telemetry.payload.Decompression;
 import io.chronik.telemetry.payload.OtlpReader;
 import io.chronik.telemetry.protocol.Subscriptions.Selection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,6 +47,10 @@ public final class TelemetryApis {
     private final LongSupplier clockNs;
     private final ClientInstances instances = new ClientInstances();
     private final Map<Errors, Long> pushCounts = new EnumMap<>(Errors.class);
+
+    /// The connections with a push at the decoder. Each may have one, so that none can fill the decoder's queue.
+    private final Set<Long> decoding = ConcurrentHashMap.newKeySet();
+
     private Subscriptions subscriptions;
 
     /// The configs that `subscriptions` were read from.
@@ -67,7 +74,8 @@ public final class TelemetryApis {
     public void getSubscriptions(ClientRequest request) {
         Uuid given = ((GetTelemetrySubscriptionsRequestData) request.body().data()).clientInstanceId();
         Uuid id = given.equals(Uuid.ZERO_UUID) ? newInstanceId() : given;
-        withSubscriptions(request, current -> {
+        Subscriptions current = subscriptions();
+        runMatching(request, current, () -> {
             Selection selection = select(current, id, request);
             Errors error = instance(current, id, request, () -> selection).onSubscribe(clockNs.getAsLong());
             request.reply(new GetTelemetrySubscriptionsResponse(
@@ -105,29 +113,45 @@ public final class TelemetryApis {
         }
         // librdkafka's close waits for this response, which would be sent after that of its last fetch.
         if (push.terminating()) request.connection().announceLeaving();
-        withSubscriptions(request, current -> {
-            ClientInstance instance = instance(current, id, request, () -> select(current, id, request));
-            Errors error = instance.onPush(push, settings.maxBytes(), clockNs.getAsLong());
-            if (error != Errors.NONE || !push.metrics().hasRemaining()) respond(request, error);
-            else decodeLater(request, push, instance.intervalMs());
-        });
+        Subscriptions current = subscriptions();
+        ClientInstance known = instances.find(id);
+        if (known != null && known.isOf(current)) {
+            accept(request, push, known);
+            return;
+        }
+        runMatching(
+                request,
+                current,
+                () -> accept(request, push, instance(current, id, request, () -> select(current, id, request))));
+    }
+
+    private void accept(ClientRequest request, PushTelemetryRequestData push, ClientInstance instance) {
+        Errors error = instance.onPush(push, settings.maxBytes(), clockNs.getAsLong());
+        if (error != Errors.NONE || !push.metrics().hasRemaining()) respond(request, error);
+        else if (decoding.add(request.connection().id())) decodeLater(request, push, instance.intervalMs());
+        else respond(request, Errors.THROTTLING_QUOTA_EXCEEDED);
     }
 
     private void decodeLater(ClientRequest request, PushTelemetryRequestData push, int intervalMs) {
         var receiver = clients.receiverOf(request.connection(), push.clientInstanceId(), intervalMs);
+        long connectionId = request.connection().id();
         try {
-            decoder.execute(request.guarded(() -> {
-                Errors error = Errors.NONE;
-                try {
-                    CompressionType type = CompressionType.forId(push.compressionType());
-                    receiver.accept(OtlpReader.read(Decompression.of(push.metrics(), type, settings.maxBytes())));
-                } catch (ApiException rejected) {
-                    error = Errors.forException(rejected);
-                }
-                respond(request, error);
-            }));
+            decoder.execute(request.guarded(() -> respond(request, decode(push, receiver, connectionId))));
         } catch (RejectedExecutionException _) {
+            decoding.remove(connectionId);
             respond(request, Errors.THROTTLING_QUOTA_EXCEEDED);
+        }
+    }
+
+    private Errors decode(PushTelemetryRequestData push, Consumer<DecodedPush> receiver, long connectionId) {
+        try {
+            CompressionType type = CompressionType.forId(push.compressionType());
+            receiver.accept(OtlpReader.read(Decompression.of(push.metrics(), type, settings.maxBytes())));
+            return Errors.NONE;
+        } catch (ApiException rejected) {
+            return Errors.forException(rejected);
+        } finally {
+            decoding.remove(connectionId);
         }
     }
 
@@ -145,10 +169,10 @@ public final class TelemetryApis {
         }
     }
 
-    private void withSubscriptions(ClientRequest request, Consumer<Subscriptions> work) {
-        Subscriptions current = subscriptions();
-        if (current.stored().isEmpty()) work.accept(current);
-        else request.offLoop(request.guarded(() -> work.accept(current)));
+    /// Runs `work`, which matches the client against `current`, off the event loop if there are patterns to match.
+    private static void runMatching(ClientRequest request, Subscriptions current, Runnable work) {
+        if (current.stored().isEmpty()) work.run();
+        else request.offLoop(request.guarded(work));
     }
 
     /// From the image and not from a listener, so that a change applies as soon as it has been acknowledged.

@@ -12,12 +12,16 @@ import io.chronik.admin.client.ClientQuery;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.base.MemoryPool;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.telemetry.payload.DataPoint;
 import io.chronik.telemetry.payload.DataPoint.Kind;
 import io.chronik.telemetry.payload.DecodedPush;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
@@ -33,7 +37,8 @@ class ClientInventoryTest {
 
     private final MemoryPool memory =
             new MemoryPool(new MemoryLimit(MemoryKind.CLIENTS, 1, 100L * LIMIT_BYTES, 1, 1), (_, _) -> {});
-    private final ClientInventory inventory = new ClientInventory(1, memory);
+    private ClusterImage image = ClusterImage.EMPTY;
+    private final ClientInventory inventory = new ClientInventory(1, memory, () -> image);
 
     @Test
     void countersAddUpAndGaugesAreReplaced() {
@@ -136,7 +141,25 @@ class ClientInventoryTest {
         assertThat(memory.usedBytes()).isLessThanOrEqualTo(LIMIT_BYTES / 16);
         assertThat(inventory.dropCount(Drop.POINT))
                 .isEqualTo(200_000 - described("flood", 0).metrics().size());
-        assertThat(flood.addTopic(Role.produce, "orders", "orders", 0)).isNotNull();
+        assertThat(flood.topic(Role.produce, createTopic("orders"), 0)).isNotNull();
+    }
+
+    @Test
+    void deletedTopicsAreNotListedAndMakeRoomForNewOnes() {
+        // Given
+        TrackedClient client = connect("app", "10.0.0.1");
+        long emptyBytes = memory.usedBytes();
+
+        // When
+        for (int i = 0; i < 500; i++) {
+            Uuid id = createTopic("temporary-" + i);
+            assertThat(client.topic(Role.produce, id, 0)).isNotNull();
+            image = image.apply(new Command.DeleteTopic(id));
+        }
+
+        // Then
+        assertThat(described("app", 0).topics()).isEmpty();
+        assertThat(memory.usedBytes()).isEqualTo(emptyBytes);
     }
 
     @Test
@@ -152,6 +175,7 @@ class ClientInventoryTest {
     @Test
     void memoryStaysWithinTheLimitAndIsAllReturned() {
         Random random = new Random(98);
+        for (int i = 0; i < 40; i++) createTopic("t" + i);
         List<TrackedClient> connected = new ArrayList<>();
         long nowNs = 0;
         for (int step = 0; step < 20_000; step++) {
@@ -163,7 +187,7 @@ class ClientInventoryTest {
             TrackedClient client = connected.get(index);
             switch (random.nextInt(5)) {
                 case 0 -> push(client, new Uuid(1, random.nextInt(3)), nowNs, points(random.nextInt(60)));
-                case 1 -> client.addTopic(Role.consume, "t" + random.nextInt(40), "topic", nowNs);
+                case 1 -> client.topic(Role.consume, "t" + random.nextInt(40), nowNs);
                 case 2 -> client.onErrors(ApiKeys.FETCH, Errors.forCode((short) random.nextInt(50)), 1, nowNs);
                 default -> inventory.onDisconnected(connected.remove(index), nowNs);
             }
@@ -172,6 +196,13 @@ class ClientInventoryTest {
         for (TrackedClient client : connected) inventory.onDisconnected(client, nowNs);
         assertThat(ids(nowNs + 16 * MINUTE_NS)).isEmpty();
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    private Uuid createTopic(String name) {
+        Uuid id = new Uuid(5, name.hashCode());
+        List<PartitionImage> partitions = List.of(PartitionImage.fresh(List.of(1), List.of(1)));
+        image = image.apply(new Command.CreateTopic(name, id, partitions, new TreeMap<>()));
+        return id;
     }
 
     private TrackedClient connect(String clientId, String address) {

@@ -6,12 +6,14 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import io.chronik.telemetry.inventory.ClientInventory;
 import io.chronik.telemetry.inventory.TrafficObserver;
 import io.chronik.telemetry.payload.Otlp;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -142,6 +144,43 @@ class TelemetryApisTest {
     }
 
     @Test
+    void aConnectionHasOnlyOnePushAtTheDecoder() {
+        // Given
+        List<Runnable> queue = new ArrayList<>();
+        apis = node(true, queue::add);
+        RecordedRequest first = start(newPush());
+
+        // When
+        Errors second = send(newPush());
+        queue.removeFirst().run();
+        RecordedRequest third = start(newPush());
+        queue.removeFirst().run();
+
+        // Then
+        assertThat(second).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED);
+        assertThat(List.of(first, third))
+                .extracting(
+                        request -> request.answer(PushTelemetryResponse.class).error())
+                .containsOnly(Errors.NONE);
+    }
+
+    @Test
+    void thePushOfAKnownInstanceDoesNotWaitForARequestThread() {
+        // Given
+        store("all", Map.of("metrics", "*", "match", "client_id=te.*"));
+        var request = new RecordedRequest(new PushTelemetryRequest(newPush(), (short) 0), connection);
+
+        // When
+        apis.push(new DelegatingRequest(request) {
+            @Override
+            public void offLoop(Runnable work) {} // All request threads are busy.
+        });
+
+        // Then
+        assertThat(request.answer(PushTelemetryResponse.class).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
     void aConnectionKeepsFewInstancesAndTakesThemAlong() {
         ClientInstances instances = new ClientInstances();
         var subscriptions = new Subscriptions(List.of(), new TelemetrySettings(true, INTERVAL_MS, MAX_BYTES));
@@ -156,11 +195,11 @@ class TelemetryApisTest {
     }
 
     private TelemetryApis node(boolean hasDefault, Executor decoder) {
-        var inventory = new ClientInventory(1, MemoryPool.unlimited(MemoryKind.CLIENTS));
+        var inventory = new ClientInventory(1, MemoryPool.unlimited(MemoryKind.CLIENTS), () -> image);
         return new TelemetryApis(
                 new TelemetrySettings(hasDefault, INTERVAL_MS, MAX_BYTES),
                 () -> image,
-                new TrafficObserver(inventory, () -> image, () -> nowNs),
+                new TrafficObserver(inventory, () -> nowNs),
                 decoder,
                 () -> nowNs);
     }
@@ -194,8 +233,12 @@ class TelemetryApisTest {
     }
 
     private Errors send(PushTelemetryRequestData push) {
+        return start(push).answer(PushTelemetryResponse.class).error();
+    }
+
+    private RecordedRequest start(PushTelemetryRequestData push) {
         var request = new RecordedRequest(new PushTelemetryRequest(push, (short) 0), connection);
         apis.push(request);
-        return request.answer(PushTelemetryResponse.class).error();
+        return request;
     }
 }
