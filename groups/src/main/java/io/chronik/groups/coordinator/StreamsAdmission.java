@@ -34,9 +34,12 @@ record StreamsAdmission(GroupAdmission admission) {
             topology = StreamsCoordinatorRecordHelpers.convertToStreamsGroupTopologyRecord(request.topology());
             growth += StreamsCosts.GROUP_BYTES + StreamsCosts.topology(topology);
         }
-        long tasksBytes = ledger.wasAssigned(groupId) ? 0 : StreamsCosts.tasks(topology, admission.image());
+        long tasksBytes = StreamsCosts.tasks(topology, admission.image());
         Map<Long, Long> offsets = taskOffsets(request);
-        growth += tasksBytes - ledger.bytesOf(groupId, Part.EXPECTED_TASKS.key(""));
+        // Partitions that are added to a source topic multiply with the subtopologies that read it.
+        growth += ledger.wasAssigned(groupId)
+                ? Math.max(0, tasksBytes - ledger.bytesOf(groupId))
+                : tasksBytes - ledger.bytesOf(groupId, Part.EXPECTED_TASKS.key(""));
         for (var part : offsets.entrySet()) growth += part.getValue() - ledger.bytesOf(groupId, part.getKey());
         return admission.admit(
                 ledger,

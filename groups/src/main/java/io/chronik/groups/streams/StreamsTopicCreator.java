@@ -1,5 +1,7 @@
 package io.chronik.groups.streams;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.Caller;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -35,8 +38,9 @@ public final class StreamsTopicCreator {
     private final MetadataService metadata;
     private final Function<Caller, ClientPermissions> permissions;
     private final BiFunction<Caller, AdminChange, CompletableFuture<Void>> audit;
-    /// The groups whose last attempt is running or has failed, oldest first. Guarded by `this`.
-    private final SequencedMap<String, Attempt> attempts = new LinkedHashMap<>();
+    /// The groups whose last attempt is running or has failed, oldest first. An entry may outlive its group, so the
+    /// key is a hash of the group's id, which can have 32 KiB. Guarded by `this`.
+    private final SequencedMap<UUID, Attempt> attempts = new LinkedHashMap<>();
 
     /// `failure` is that of the last attempt that has ended.
     private record Attempt(long startedNs, boolean running, Optional<String> failure) {}
@@ -64,42 +68,43 @@ public final class StreamsTopicCreator {
                 .filter(name -> !granted.authorize(StreamsAuthorization.CREATE_TOPIC.on(name)))
                 .toList();
         if (!denied.isEmpty()) return Optional.of("Unauthorized to CREATE on topics " + summary(denied) + ".");
-        if (begin(groupId, heartbeat.receivedNs())) {
+        UUID group = UUID.nameUUIDFromBytes(groupId.getBytes(UTF_8));
+        if (begin(group, heartbeat.receivedNs())) {
             var _ = metadata.submit(ControllerRequests.CREATE_TOPICS, request(heartbeat, missing))
                     .whenComplete((response, failure) -> {
                         List<CreatableTopicResult> results =
                                 failure == null ? List.copyOf(response.topics()) : failed(missing, failure);
-                        end(groupId, results);
+                        end(group, results);
                         results.forEach(result -> audit(caller, groupId, result));
                     });
         }
-        return failure(groupId);
+        return failure(group);
     }
 
-    private synchronized boolean begin(String groupId, long nowNs) {
-        Attempt last = attempts.get(groupId);
+    private synchronized boolean begin(UUID group, long nowNs) {
+        Attempt last = attempts.get(group);
         if (last != null && (last.running || nowNs - last.startedNs < RETRY_NS)) return false;
-        attempts.putLast(groupId, new Attempt(nowNs, true, failure(groupId)));
+        attempts.putLast(group, new Attempt(nowNs, true, failure(group)));
         if (attempts.size() > MAX_GROUPS) attempts.pollFirstEntry();
         return true;
     }
 
-    private synchronized void end(String groupId, List<CreatableTopicResult> results) {
+    private synchronized void end(UUID group, List<CreatableTopicResult> results) {
         List<String> reasons = results.stream()
                 .filter(result -> result.errorCode() != Errors.NONE.code()
                         && result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code())
                 .map(result -> result.name() + " (" + reason(result) + ")")
                 .toList();
-        if (reasons.isEmpty()) attempts.remove(groupId);
+        if (reasons.isEmpty()) attempts.remove(group);
         else
             attempts.computeIfPresent(
-                    groupId,
+                    group,
                     (_, last) -> new Attempt(
                             last.startedNs, false, Optional.of("Creation failed: " + summary(reasons) + ".")));
     }
 
-    private synchronized Optional<String> failure(String groupId) {
-        return Optional.ofNullable(attempts.get(groupId)).flatMap(Attempt::failure);
+    private synchronized Optional<String> failure(UUID group) {
+        return Optional.ofNullable(attempts.get(group)).flatMap(Attempt::failure);
     }
 
     /// At the latest version, a member that is over its mutation quota is rejected rather than delayed.

@@ -1,6 +1,7 @@
 package io.chronik.groups.streams;
 
 import io.chronik.base.MemoryLimit;
+import io.chronik.metadata.InternalTopics;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,9 +35,9 @@ final class TopologyChecks {
     /// Why one of `topics` cannot be part of any topology.
     static Optional<String> nameProblem(Set<String> topics) {
         return topics.stream()
-                .filter(Topic::isInternal)
+                .filter(InternalTopics::contains)
                 .findFirst()
-                .map(name -> "A topology must not use Kafka's internal topic " + name + ".")
+                .map(name -> "A topology must not use the internal topic " + name + ".")
                 .or(() -> topics.stream()
                         .filter(name -> !Topic.isValid(name))
                         .findFirst()

@@ -12,6 +12,7 @@ import io.chronik.groups.streams.StreamsApis;
 import io.chronik.groups.streams.StreamsAuthorization;
 import io.chronik.groups.streams.StreamsTopicCreator;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.Caller;
@@ -146,6 +147,7 @@ class StreamsApisTest {
     static Stream<List<Subtopology>> invalidTopologies() {
         return Stream.of(
                 List.of(stateless("__consumer_offsets")),
+                List.of(stateful("in", new TopicInfo().setName(InternalTopics.REDRIVE))),
                 List.of(stateless("a b")),
                 List.of(stateless("in"), stateless("in")),
                 List.of(new Subtopology()),

@@ -13,6 +13,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.metadata.TopicImage;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -179,6 +180,21 @@ class StreamsGroupsTest {
     }
 
     @Test
+    void tasksAreAdmittedAgainWhenTheirSourceTopicGrows() {
+        // Given
+        addTopic("in", 1);
+        var joined = send(join("app", "a", stateless("in")));
+
+        // When
+        addTopic("in", 3_000);
+
+        // Then
+        assertThat(joined.activeTasks()).hasSize(1);
+        assertThatThrownBy(() -> send(heartbeat("app", "a", joined.memberEpoch())))
+                .hasCauseInstanceOf(PolicyViolationException.class);
+    }
+
+    @Test
     void reportedTaskOffsetsCountAgainstTheLimit() {
         // Given
         addTopic("in", 1);
@@ -216,10 +232,10 @@ class StreamsGroupsTest {
         GroupAdmission admission =
                 await(node.groups.ask(shards -> CompletableFuture.completedFuture(shards.admission())));
         for (String topic : List.of(name, "after-" + name)) {
-            node.addTopic(topic, partitionCount);
+            TopicImage added = node.addTopic(topic, partitionCount);
             Awaitility.await()
                     .pollInterval(Duration.ofMillis(2))
-                    .until(() -> admission.image().topic(topic).isPresent());
+                    .until(() -> admission.image().topic(added.id()).isPresent());
         }
     }
 
