@@ -38,7 +38,7 @@ final class TrackedClient {
     private final ClientInventory inventory;
 
     /// By the topic's name or id, whichever the requests have.
-    private final Map<Role, Map<Object, TopicActivity>> topics = new EnumMap<>(Role.class);
+    private final Map<Role, ConcurrentHashMap<Object, TopicActivity>> topics = new EnumMap<>(Role.class);
 
     private final Map<ErrorKind, ErrorTotal> errors = new ConcurrentHashMap<>();
     private final Map<Uuid, PushedSeries> instances = new ConcurrentHashMap<>();
@@ -83,7 +83,7 @@ final class TrackedClient {
     /// Returns whether there were any.
     boolean removeDeletedTopics() {
         long freedBytes = 0;
-        for (Map<Object, TopicActivity> ofRole : topics.values()) {
+        for (var ofRole : topics.values()) {
             for (var entry : ofRole.entrySet()) {
                 if (inventory.findTopic(entry.getKey()) == null && ofRole.remove(entry.getKey(), entry.getValue()))
                     freedBytes += bytesOf(entry.getValue());
