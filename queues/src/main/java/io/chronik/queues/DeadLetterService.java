@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -128,10 +129,16 @@ final class DeadLetterService implements RemovalGuard {
                 .orElse(Map.of());
         // Once built, it keeps running, so that its findings are cleared.
         if (now.isEmpty() && retention.ifBuilt().isEmpty()) return false;
-        var needs =
-                new QueueRetention.Needs(now.dueHeaders(), now.deadLetterGroups(), now.deadLetterTopics(), uncopied);
+        var needs = new QueueRetention.Needs(
+                now.dueHeaders(), now.deadLetterGroups(), now.deadLetterTopics(), uncopied, this::firstRedriven);
         retention.get().check(List.copyOf(partitions), needs);
         return true;
+    }
+
+    private ToLongFunction<TopicIdPartition> firstRedriven() {
+        boolean hasLedger =
+                cluster().metadata().image().topic(InternalTopics.REDRIVE).isPresent();
+        return hasLedger ? redrives.get().firstUnfinished() : _ -> Long.MAX_VALUE;
     }
 
     /// Only the leader counts, so that a removal is reported once.

@@ -1,7 +1,6 @@
 package io.chronik.it.cluster;
 
 import static io.chronik.it.cluster.ClusterProcess.await;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +12,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -40,24 +37,15 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Dead letters, redrive and the retention of delayed records on three nodes, with Java's share consumer.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// Dead letters and redrive on three nodes, with Java's share consumer.
 class DeadLettersTest extends ClusterTestBase {
     private static final int JOBS = 12;
 
     /// Older than any retention.
     private static final long OLD_MS = 1_000_000;
-
-    @Override
-    protected boolean isShared() {
-        return true;
-    }
 
     @Override
     protected void setUp(NodeProcess node) {
@@ -68,36 +56,6 @@ class DeadLettersTest extends ClusterTestBase {
     }
 
     @Test
-    @Order(1)
-    void retentionKeepsDelayedRecordsOnEveryReplicaWhileNoConsumerRuns() {
-        // Given a group with delays that has read the topic, and an old record that is due in an hour
-        TopicPartition later = createTopic("later");
-        alter(group("timers"), "share.auto.offset.reset", "earliest");
-        alter(group("timers"), "chronik.share.delay.enable", "true");
-        produce("later", 1, null);
-        try (var consumer = consumer("timers", "later")) {
-            take(consumer, 1, AcknowledgeType.ACCEPT);
-        }
-        produce("later", 2, dueInAnHour());
-
-        // When
-        alter(topic("later"), "retention.ms", "1");
-        awaitRetentionChecks();
-
-        // Then
-        assertThat(startOffset(later)).isLessThanOrEqualTo(1);
-        for (int node : cluster.ids()) {
-            assertThat(cluster.partitionDirectory(node, "later", 0))
-                    .isDirectoryContaining(file -> file.toString().endsWith(".log") && holdsDueHeader(file));
-        }
-        deleteRecords(later);
-        await("the removal is reported")
-                .untilAsserted(() -> assertThat(findings("later"))
-                        .contains("DeleteRecords removed delayed records before they were due (2 "));
-    }
-
-    @Test
-    @Order(2)
     void theCommandsOfThePageReturnDeadLettersOnceToTheirGroupAcrossAFailover(@TempDir Path directory)
             throws Exception {
         TopicPartition jobs = createTopic("jobs");
@@ -149,32 +107,19 @@ class DeadLettersTest extends ClusterTestBase {
         }
     }
 
-    /// Waits until each node has twice deleted a delayed record of a topic that no group reads. A whole retention check
+    /// Waits until each node has twice deleted a record of a topic that no group reads. A whole retention check
     /// has then run on each.
     private void awaitRetentionChecks() {
         String topic = cluster.createTopic("unread", 3, 1, Map.of("retention.ms", "1"));
-        List<Header> headers = List.of(dueInAnHour());
         try (var producer = Clients.producer(cluster)) {
             for (int round = 1; round <= 2; round++) {
                 long endOffset = round;
                 for (int partition = 0; partition < 3; partition++)
-                    Clients.get(producer.send(new ProducerRecord<>(topic, partition, OLD_MS, "", "", headers)));
+                    Clients.get(producer.send(new ProducerRecord<>(topic, partition, OLD_MS, "", "")));
                 await("retention has run")
                         .until(() -> IntStream.range(0, 3)
                                 .allMatch(partition -> startOffset(new TopicPartition(topic, partition)) == endOffset));
             }
-        }
-    }
-
-    private static Header dueInAnHour() {
-        return header("chronik.due", Long.toString(System.currentTimeMillis() + 3_600_000));
-    }
-
-    private static boolean holdsDueHeader(Path segment) {
-        try {
-            return Files.readString(segment, ISO_8859_1).contains("chronik.due");
-        } catch (IOException deleted) {
-            return false;
         }
     }
 
@@ -284,12 +229,6 @@ class DeadLettersTest extends ClusterTestBase {
     private long startOffset(TopicPartition partition) {
         var offsets = cluster.admin().listOffsets(Map.of(partition, OffsetSpec.earliest()));
         return Clients.get(offsets.partitionResult(partition)).offset();
-    }
-
-    private void deleteRecords(TopicPartition partition) {
-        Clients.get(cluster.admin()
-                .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(-1)))
-                .all());
     }
 
     /// The health findings of the topic's leader.

@@ -64,7 +64,8 @@ record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedI
     /// Null for a redriven record whose earlier dead letter is gone, because nothing else says which record it was.
     private @Nullable SimpleRecord letter(Dead dead, @Nullable Record stored, boolean copies, long nowMs) {
         long offset = dead.offset();
-        long timestampMs = stored == null ? -1 : stored.timestamp();
+        // A producer can send any negative timestamp, but a batch can be built only with -1.
+        long timestampMs = stored == null ? -1 : Math.max(-1, stored.timestamp());
         Header[] headers = stored == null ? Record.EMPTY_HEADERS : stored.headers();
         boolean isCopy = copies && stored != null;
         int redriveCount = 0;

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 
 /// The transitions of a record. Each takes a run that is not in the table, and puts it back unless it is finished.
 ///
@@ -31,6 +32,9 @@ final class Lifecycle {
     private final Queue<FinishedKey> finishedKeys = new ArrayDeque<>();
     private final Queue<PendingLetters> pendingLetters = new ArrayDeque<>();
     private QueueSettings settings;
+
+    /// The keys that redriven records are using.
+    private Set<Long> reservedKeys = Set.of();
 
     /// The ticket of the last record that was finished without its key being known.
     private long unknownKeyTicket;
@@ -86,7 +90,23 @@ final class Lifecycle {
 
     void makeAvailable(Run run) {
         boolean blocked = run.hasKey() && keys.head(run.keyHash()) != run.firstOffset();
+        blocked |= run.hasKey() && reservedKeys.contains(run.keyHash());
         table.add(run.in(blocked ? State.BLOCKED : State.READY, 0));
+    }
+
+    void reserveKeys(Set<Long> keyHashes) {
+        if (keyHashes.equals(reservedKeys)) return;
+        Set<Long> before = reservedKeys;
+        reservedKeys = keyHashes;
+        for (long keyHash : before) if (!keyHashes.contains(keyHash)) reconsiderHead(keyHash);
+        for (long keyHash : keyHashes) if (!before.contains(keyHash)) reconsiderHead(keyHash);
+    }
+
+    private void reconsiderHead(long keyHash) {
+        Run head = table.at(keys.head(keyHash));
+        if (head == null || (head.state() != State.READY && head.state() != State.BLOCKED)) return;
+        table.remove(head);
+        makeAvailable(head);
     }
 
     void acquire(Run run, String memberId, long nowMs) {

@@ -27,7 +27,7 @@ record Run(
         BACKING_OFF,
         /// Not due yet, and not in the due index: it heads its key, or was in the window before delays were enabled.
         DELAYED,
-        /// Behind an earlier record of its key that is in the window too.
+        /// Behind an earlier record of its key that is in the window too, or is being redriven.
         BLOCKED,
         ACQUIRED,
         ARCHIVING

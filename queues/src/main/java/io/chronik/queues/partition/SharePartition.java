@@ -11,6 +11,7 @@ import io.chronik.queues.partition.stored.StoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One share group's progress in one topic partition, on the partition's leader (ADR 0091).
 ///
@@ -76,6 +77,18 @@ public final class SharePartition {
     /// While the node has no memory to spare, no more records are parked.
     public void setMemoryAvailable(boolean available) {
         window.setMemoryAvailable(available);
+    }
+
+    /// With order per key, no record of these keys is delivered until a later call leaves the key out. Redriven
+    /// records use this. It is not stored.
+    public void reserveKeys(Set<Long> keyHashes) {
+        lifecycle.reserveKeys(keyHashes);
+    }
+
+    /// With order per key, whether a member holds a record of the key.
+    public boolean isKeyInFlight(long keyHash) {
+        Run head = table.at(keys.head(keyHash));
+        return head != null && head.state() == State.ACQUIRED;
     }
 
     /// Finishes the records that retention has removed. Those that are archiving still get their dead letter.

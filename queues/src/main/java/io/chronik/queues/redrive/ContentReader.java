@@ -81,7 +81,7 @@ final class ContentReader {
         for (RedrivenRecord record : wanted) {
             if (positionOf(record) >= read.endOffset()) continue;
             Record stored = read.records().get(positionOf(record));
-            if (stored != null && record.isReadFromSource) window.onContentRead(record, new SimpleRecord(stored));
+            if (stored != null && record.isReadFromSource) window.onContentRead(record, contentOf(stored));
             else if (stored == null || !onLetter(record, stored)) {
                 window.onLost(record);
                 lost++;
@@ -90,6 +90,12 @@ final class ContentReader {
         if (lost > 0) node.report().onLost(groupId, source, lost);
         isReading = false;
         onChange.run();
+    }
+
+    /// A batch can be built with no other negative timestamp than -1.
+    private static SimpleRecord contentOf(Record original) {
+        return new SimpleRecord(
+                Math.max(-1, original.timestamp()), original.key(), original.value(), original.headers());
     }
 
     /// Returns false if `stored` is not a dead letter of this share partition. Clients name the offsets to redrive,

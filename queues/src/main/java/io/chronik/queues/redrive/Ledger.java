@@ -103,6 +103,20 @@ final class Ledger {
         return new Decision(draft.changes(request.leaderEpoch()), new LedgerResponse.Exchanged(taken, unfinished));
     }
 
+    /// The first unfinished letter of each dead-letter partition that has one.
+    List<LetterId> firstUnfinished() {
+        Map<LetterId, LetterId> byPartition = new TreeMap<>();
+        for (var pages : queues.values()) {
+            pages.forEach((start, page) -> {
+                LetterId known = byPartition.get(start.at(0));
+                if (page.unfinishedCount() == 0 || (known != null && known.offset() < start.offset())) return;
+                LetterId first = start.at(start.offset() + page.firstUnfinishedIndex());
+                if (known == null || first.offset() < known.offset()) byPartition.put(start.at(0), first);
+            });
+        }
+        return List.copyOf(byPartition.values());
+    }
+
     /// Deletes some of the pages whose source or dead-letter topic is gone.
     List<Change> withoutTopics(Predicate<Uuid> isGone) {
         List<Change> deletions = new ArrayList<>();

@@ -76,6 +76,14 @@ final class LedgerPage {
         return leaderEpoch;
     }
 
+    /// For a page that has an unfinished letter.
+    int firstUnfinishedIndex() {
+        int[] states = states();
+        int index = 0;
+        while (!LetterState.isUnfinished(states[index])) index++;
+        return index;
+    }
+
     int unfinishedCount() {
         return unfinishedCount;
     }

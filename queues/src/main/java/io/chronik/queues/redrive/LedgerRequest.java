@@ -24,6 +24,9 @@ sealed interface LedgerRequest {
     /// @param state a [LetterState]
     record Entry(LetterId letter, int state) {}
 
+    /// To the ledger's leader, before retention deletes dead letters.
+    record FindUnfinished() implements LedgerRequest {}
+
     /// To the leader of share partitions: they have new letters.
     record Wake(List<QueueId> queues) implements LedgerRequest {}
 }

@@ -15,5 +15,8 @@ sealed interface LedgerResponse {
     /// A newer leader of the share partition has taken letters. Nothing was changed.
     record Fenced() implements LedgerResponse {}
 
+    /// @param letters the first unfinished one of each dead-letter partition
+    record Unfinished(List<LetterId> letters) implements LedgerResponse {}
+
     record Woken() implements LedgerResponse {}
 }

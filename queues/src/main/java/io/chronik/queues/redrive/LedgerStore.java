@@ -69,6 +69,10 @@ final class LedgerStore {
         return run(ledger -> ledger.decide(request));
     }
 
+    LedgerResponse unfinished() {
+        return run(ledger -> new Ledger.Decision(List.of(), new LedgerResponse.Unfinished(ledger.firstUnfinished())));
+    }
+
     /// Frees the ledger if this node no longer leads it, and otherwise forgets deleted topics.
     void sweep(Predicate<Uuid> isGone) {
         lock();

@@ -4,6 +4,7 @@ import io.chronik.coordinators.InternalTopic;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.replication.Partition;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.InternalTopicCreator;
@@ -29,13 +30,21 @@ record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerRespons
     private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
     private static final int TIMEOUT_MS = 12_000;
 
-    /// The topic's own configs, so that no default of the cluster can delete or reject a page.
+    /// The topic's own configs, so that no default of the cluster can delete or reject a page. Without the topic,
+    /// waiting records would be forgotten and finished ones redriven again, so it is protected.
     private static final Map<String, String> CONFIGS = Map.of(
-            "cleanup.policy", "compact",
-            "compression.type", "uncompressed",
-            "unclean.leader.election.enable", "false",
-            "max.message.bytes", Integer.toString(8 << 20),
-            "segment.bytes", Integer.toString(16 << 20));
+            "cleanup.policy",
+            "compact",
+            TrashSettings.PROTECTION,
+            "true",
+            "compression.type",
+            "uncompressed",
+            "unclean.leader.election.enable",
+            "false",
+            "max.message.bytes",
+            Integer.toString(8 << 20),
+            "segment.bytes",
+            Integer.toString(16 << 20));
 
     /// A smaller cluster gets fewer replicas, and the controller adds more as nodes join.
     CompletableFuture<Void> create() {

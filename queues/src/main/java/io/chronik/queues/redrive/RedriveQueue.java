@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class RedriveQueue implements Redriven {
             String groupId,
             TopicIdPartition source,
             int leaderEpoch,
+            LongPredicate isKeyInFlight,
             Runnable onAvailable,
             Consumer<RedriveQueue> onClosed) {}
 
@@ -69,7 +72,7 @@ final class RedriveQueue implements Redriven {
         this.owner = owner;
         this.lane = lane;
         this.isKnown = !node.ledger().exists();
-        this.window = new RedriveWindow(settings);
+        this.window = new RedriveWindow(settings, owner.isKeyInFlight());
         this.reader = new ContentReader(node, owner.groupId(), owner.source(), lane, window, this::onChange);
     }
 
@@ -110,6 +113,11 @@ final class RedriveQueue implements Redriven {
         if (acquired.isEmpty()) return null;
         lane.execute(this::onChange); // Other fetches may be waiting.
         return DeliveryBatches.take(acquired.values());
+    }
+
+    @Override
+    public Set<Long> keyHashes() {
+        return window.keyHashes();
     }
 
     @Override
@@ -164,7 +172,9 @@ final class RedriveQueue implements Redriven {
 
     private void onChange() {
         proceed();
-        if (!isClosed && !window.deliverable(lane.nowMs()).isEmpty())
+        if (isClosed) return;
+        // A key that has become free lets the share partition's own records go on.
+        if (window.ordersKeys() || !window.deliverable(lane.nowMs()).isEmpty())
             owner.onAvailable().run();
     }
 
@@ -222,7 +232,10 @@ final class RedriveQueue implements Redriven {
                 .send(new LedgerRequest.Exchange(id, owner.leaderEpoch(), changes, takes ? window.capacity() : 0))
                 .whenComplete((response, failure) -> lane.execute(() -> {
                     if (isClosed) return;
-                    if (failure != null) onFailed(ErrorMapping.of(failure));
+                    // If the ledger has been deleted, the records in the window must still be able to end.
+                    if (window.size() > 0 && !node.ledger().exists())
+                        onExchanged(changes, new LedgerResponse.Exchanged(List.of(), 0));
+                    else if (failure != null) onFailed(ErrorMapping.of(failure));
                     else if (response instanceof LedgerResponse.Exchanged exchanged) onExchanged(changes, exchanged);
                     else close();
                 }));

@@ -2,6 +2,7 @@ package io.chronik.queues.redrive;
 
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
 import io.chronik.queues.redrive.RedrivenRecord.Phase;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// The returned dead letters of one share partition that its leader is working on: who holds them, and what the
@@ -21,10 +23,13 @@ final class RedriveWindow {
     private static final int MAX_RECORDS = 1_000;
 
     private final NavigableMap<LetterId, RedrivenRecord> records = new TreeMap<>();
+    private final LongPredicate isKeyInFlight;
     private QueueSettings settings;
 
-    RedriveWindow(QueueSettings settings) {
+    /// @param isKeyInFlight of the share partition's own records
+    RedriveWindow(QueueSettings settings, LongPredicate isKeyInFlight) {
         this.settings = settings;
+        this.isKeyInFlight = isKeyInFlight;
     }
 
     /// Without a dead-letter topic, failed records are delivered again.
@@ -49,6 +54,18 @@ final class RedriveWindow {
         return records.values().stream()
                 .filter(record -> record.phase != Phase.FINISHED)
                 .count();
+    }
+
+    boolean ordersKeys() {
+        return settings.keyOrder();
+    }
+
+    /// A record keeps its key until the ledger has stored its end.
+    Set<Long> keyHashes() {
+        if (!settings.keyOrder() || records.isEmpty()) return Set.of();
+        Set<Long> hashes = new HashSet<>();
+        for (RedrivenRecord record : records.values()) if (record.hasKey()) hashes.add(record.keyHash);
+        return hashes;
     }
 
     boolean isAtRest() {
@@ -98,16 +115,18 @@ final class RedriveWindow {
     /// record can have several dead letters, and since clients acknowledge by offset, only one is acquired at a
     /// time.
     List<RedrivenRecord> deliverable(long nowMs) {
-        Set<Integer> busyKeys = new HashSet<>();
+        Set<Long> busyKeys = new HashSet<>();
         Set<Long> heldOffsets = new HashSet<>();
         for (RedrivenRecord record : records.values()) {
-            if (record.phase != Phase.WAITING && record.keyHash != null) busyKeys.add(record.keyHash);
+            if (record.phase != Phase.WAITING && record.hasKey()) busyKeys.add(record.keyHash);
             if (record.phase == Phase.ACQUIRED) heldOffsets.add(record.offset);
         }
         List<RedrivenRecord> deliverable = new ArrayList<>();
         for (RedrivenRecord record : records.values()) {
             if (record.phase != Phase.WAITING) continue;
-            boolean isFirstOfKey = !settings.keyOrder() || record.keyHash == null || busyKeys.add(record.keyHash);
+            boolean isFirstOfKey = !settings.keyOrder()
+                    || !record.hasKey()
+                    || (busyKeys.add(record.keyHash) && !isKeyInFlight.test(record.keyHash));
             if (isFirstOfKey && record.untilMs <= nowMs && !heldOffsets.contains(record.offset))
                 deliverable.add(record);
             else record.content = null;
@@ -122,7 +141,7 @@ final class RedriveWindow {
     }
 
     void onContentRead(RedrivenRecord record, SimpleRecord content) {
-        record.keyHash = content.key() == null ? null : content.key().hashCode();
+        record.keyHash = RecordScan.hash(content.key());
         if (record.phase == Phase.WAITING) record.content = content;
     }
 
@@ -155,7 +174,7 @@ final class RedriveWindow {
     }
 
     /// Applies the acknowledgements of redriven records, and returns the others. Empty if one is for a redriven
-    /// record that the member does not hold; nothing has changed then.
+    /// record that the member does not hold, or is doubled; nothing has changed then.
     Optional<List<Acknowledgement>> acknowledge(String memberId, List<Acknowledgement> batches, long nowMs) {
         advance(nowMs);
         NavigableMap<Long, RedrivenRecord> delivered = new TreeMap<>();
@@ -165,7 +184,7 @@ final class RedriveWindow {
             else delivered.putIfAbsent(record.offset, record);
         }
         List<Acknowledgement> others = new ArrayList<>();
-        List<Runnable> changes = new ArrayList<>();
+        NavigableMap<Long, Runnable> changes = new TreeMap<>();
         for (Acknowledgement batch : batches) {
             long from = batch.firstOffset();
             for (RedrivenRecord record :
@@ -174,12 +193,12 @@ final class RedriveWindow {
                 if (record.phase != Phase.ACQUIRED || !record.memberId.equals(memberId)) return Optional.empty();
                 if (type == Acknowledgement.RENEW && !settings.renewEnabled()) return Optional.empty();
                 if (from < record.offset) others.add(part(batch, from, record.offset - 1));
-                changes.add(() -> apply(record, type, nowMs));
+                if (changes.put(record.offset, () -> apply(record, type, nowMs)) != null) return Optional.empty();
                 from = record.offset + 1;
             }
             if (from <= batch.lastOffset()) others.add(part(batch, from, batch.lastOffset()));
         }
-        changes.forEach(Runnable::run);
+        changes.values().forEach(Runnable::run);
         return Optional.of(others);
     }
 

@@ -5,7 +5,9 @@ import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.QueueSettings;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -29,6 +31,10 @@ public interface Redriven {
     @Nullable
     Delivery acquire(String memberId, int maxRecords, int maxBytes, boolean atLeastOne);
 
+    /// With order per key, the keys of the unfinished records that have been read. The share partition's own
+    /// records of these keys must wait.
+    Set<Long> keyHashes();
+
     /// False if no record is being redriven. [#acknowledge] can be skipped then.
     boolean isActive();
 
@@ -49,13 +55,16 @@ public interface Redriven {
 
     /// Thread-safe.
     interface Factory {
-        /// Call it on `lane`, which also runs `onAvailable` when [#isReady] is worth asking again.
+        /// Call it on `lane`, which also runs `onAvailable` when [#isReady] or [#keyHashes] may have changed.
+        ///
+        /// @param isKeyInFlight whether a member holds one of the share partition's own records of a key
         Redriven open(
                 String groupId,
                 TopicIdPartition source,
                 int leaderEpoch,
                 QueueSettings settings,
                 Lane lane,
+                LongPredicate isKeyInFlight,
                 Runnable onAvailable);
     }
 }

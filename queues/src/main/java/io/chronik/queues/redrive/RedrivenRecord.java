@@ -1,6 +1,7 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.queues.partition.DeadLetterRange;
+import io.chronik.queues.partition.scan.RecordScan;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +41,8 @@ final class RedrivenRecord {
     /// Whether the dead letter has no copy, so that the content comes from the source partition.
     boolean isReadFromSource;
 
-    /// Null until the content has been read, and for a record without a key.
-    @Nullable
-    Integer keyHash;
+    /// Unknown until the content has been read.
+    long keyHash = RecordScan.NO_KEY;
 
     /// Present only between a read and the next delivery.
     @Nullable
@@ -64,6 +64,10 @@ final class RedrivenRecord {
             case FAILED, COPYING -> LetterState.failed(deliveryCount, wasRejected);
             case FINISHED -> LetterState.FINISHED;
         };
+    }
+
+    boolean hasKey() {
+        return keyHash != RecordScan.NO_KEY;
     }
 
     boolean isDurable() {

@@ -12,8 +12,12 @@ import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -56,11 +60,13 @@ public final class Redrives implements Redriven.Factory {
             int leaderEpoch,
             QueueSettings settings,
             Lane lane,
+            LongPredicate isKeyInFlight,
             Runnable onAvailable) {
         QueueId id = new QueueId(groupId, source.topicId(), source.partition());
         RedriveQueue queue = new RedriveQueue(
                 context,
-                new RedriveQueue.Owner(groupId, source, leaderEpoch, onAvailable, closed -> queues.remove(id, closed)),
+                new RedriveQueue.Owner(
+                        groupId, source, leaderEpoch, isKeyInFlight, onAvailable, closed -> queues.remove(id, closed)),
                 settings,
                 lane);
         queues.put(id, queue);
@@ -74,6 +80,21 @@ public final class Redrives implements Redriven.Factory {
 
     public RedriveReport report() {
         return context.report();
+    }
+
+    /// For each dead-letter partition, the first offset that was redriven and is not finished, or `Long.MAX_VALUE`.
+    /// If the ledger does not respond, any may be. Blocks.
+    public ToLongFunction<TopicIdPartition> firstUnfinished() {
+        Map<LetterId, Long> offsets = new HashMap<>();
+        try {
+            var response = (LedgerResponse.Unfinished) topic.send(new LedgerRequest.FindUnfinished())
+                    .toCompletableFuture()
+                    .join();
+            for (LetterId letter : response.letters()) offsets.put(letter.at(0), letter.offset());
+        } catch (CompletionException unavailable) {
+            return _ -> 0;
+        }
+        return id -> offsets.getOrDefault(new LetterId(id.topicId(), id.partition(), 0), Long.MAX_VALUE);
     }
 
     /// Handles a request of another node. Blocks.
@@ -95,6 +116,7 @@ public final class Redrives implements Redriven.Factory {
         return switch (request) {
             case LedgerRequest.Return returned -> store.handle(returned);
             case LedgerRequest.Exchange exchange -> store.handle(exchange);
+            case LedgerRequest.FindUnfinished _ -> store.unfinished();
             case LedgerRequest.Wake wake -> {
                 for (QueueId id : wake.queues()) {
                     RedriveQueue queue = queues.get(id);

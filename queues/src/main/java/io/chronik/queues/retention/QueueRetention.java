@@ -1,8 +1,10 @@
 package io.chronik.queues.retention;
 
+import io.chronik.base.Lazy;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.deadletter.GroupPositions;
 import io.chronik.replication.Partition;
 import io.chronik.server.partitions.PartitionMaintenance;
@@ -16,6 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -32,6 +36,9 @@ public final class QueueRetention {
     /// How long a delayed record that its group has not finished is kept after it is due.
     static final long GRACE_MS = 24 * 3_600_000L;
 
+    /// How long beyond `retention.ms` a redriven dead letter waits for its group, which may never return.
+    private static final long REDRIVEN_GRACE_MS = 7 * 24 * 3_600_000L;
+
     /// DeleteRecords waits for the count, and may be needed urgently.
     private static final long MAX_COUNTED_BYTES = 512L << 20;
 
@@ -44,11 +51,13 @@ public final class QueueRetention {
     /// @param deadLetterGroups the share groups that have a dead-letter topic
     /// @param deadLetterTopics the topics that accept dead letters
     /// @param uncopied for each partition, the first failed record that waits for its dead letter
+    /// @param redriven finds the first unfinished redriven dead letter of each partition, and may block
     public record Needs(
             Map<String, String> dueHeaders,
             Collection<String> deadLetterGroups,
             Collection<String> deadLetterTopics,
-            Map<TopicIdPartition, Long> uncopied) {}
+            Map<TopicIdPartition, Long> uncopied,
+            Supplier<ToLongFunction<TopicIdPartition>> redriven) {}
 
     private final DelayGroups groups;
     private final RetentionReport report = new RetentionReport(System::currentTimeMillis);
@@ -94,11 +103,12 @@ public final class QueueRetention {
             else PartitionMaintenance.deleteOldSegments(partition, Long.MAX_VALUE);
         }
         List<TopicPartition> oversized = new ArrayList<>();
+        Lazy<ToLongFunction<TopicIdPartition>> redriven = new Lazy<>(needs.redriven());
         for (Partition partition : guarded) {
             CompletableFuture<RetentionReach> asked = new CompletableFuture<>();
             partition.lane().execute(() -> asked.complete(partition.retentionReach()));
             RetentionReach reach = asked.join();
-            long keptOffset = keptOffset(partition, reach, readers, needs);
+            long keptOffset = keptOffset(partition, reach, readers, needs, redriven);
             PartitionMaintenance.deleteOldSegments(partition, keptOffset);
             if (keptOffset < reach.bySizeOffset() && partition.view().leading())
                 oversized.add(partition.id().topicPartition());
@@ -107,18 +117,25 @@ public final class QueueRetention {
     }
 
     /// The offset from which the log must stay. If the log cannot be read, all of it stays until the next check.
-    private static long keptOffset(Partition partition, RetentionReach reach, DelayReaders readers, Needs needs) {
+    private static long keptOffset(
+            Partition partition,
+            RetentionReach reach,
+            DelayReaders readers,
+            Needs needs,
+            Lazy<ToLongFunction<TopicIdPartition>> redriven) {
         TopicIdPartition id = partition.id();
         LogView log = partition.view().log();
         long offset = Math.min(reach.endOffset(), needs.uncopied().getOrDefault(id, Long.MAX_VALUE));
         try {
             offset = LogScan.firstKept(log, new KeepRule.Delayed(readers.of(id), reach.nowMs() - GRACE_MS), offset);
             if (needs.deadLetterTopics().contains(id.topic())) {
-                KeepRule recent = new KeepRule.RecentLetters(
-                        reach.bySizeOffset(), reach.nowMs() - reach.retentionMs(), reach.nowMs() + GRACE_MS);
-                offset = LogScan.firstKept(log, recent, offset);
+                offset = LogScan.firstKept(log, letters(reach, 0, 0), offset);
+                if (offset > reach.bySizeOffset()) {
+                    long fromOffset = redriven.get().applyAsLong(id);
+                    offset = LogScan.firstKept(log, letters(reach, fromOffset, REDRIVEN_GRACE_MS), offset);
+                }
             }
-        } catch (LogFailure | KafkaException failure) {
+        } catch (LogFailure | LogDamaged | KafkaException failure) {
             LOG.atWarn()
                     .setCause(failure)
                     .addKeyValue("partition", id)
@@ -126,6 +143,14 @@ public final class QueueRetention {
             offset = 0;
         }
         return Math.max(offset, log.startOffset());
+    }
+
+    /// Keeps the dead letters from `fromOffset` on for `retention.ms` and `extraMs`, within `retention.bytes`.
+    private static KeepRule letters(RetentionReach reach, long fromOffset, long extraMs) {
+        return new KeepRule.RecentLetters(
+                Math.max(fromOffset, reach.bySizeOffset()),
+                reach.nowMs() - extraMs - reach.retentionMs(),
+                reach.nowMs() + GRACE_MS);
     }
 
     /// Counts the records before `endOffset` that are not due. The result counts them again, and reports the
@@ -155,7 +180,7 @@ public final class QueueRetention {
         try {
             LogScan.Count after = count(partition, notDue, before.endOffset(), Long.MAX_VALUE);
             report.onRemoved(partition.id().topicPartition(), before.records() - after.records(), isComplete, cause);
-        } catch (LogFailure | KafkaException failure) {
+        } catch (LogFailure | LogDamaged | KafkaException failure) {
             onCountFailed(partition, failure);
         }
     }

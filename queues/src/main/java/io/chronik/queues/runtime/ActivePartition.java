@@ -66,6 +66,7 @@ final class ActivePartition {
                         leadership.leaderEpoch(),
                         config.settings(),
                         leadership.lane(),
+                        partition::isKeyInFlight,
                         owner::onChange);
         this.alarm = new Alarm(leadership.lane(), owner::onChange);
         this.hadStartOffset = read.state().startOffset() != StoredState.NO_START_OFFSET;
@@ -78,6 +79,7 @@ final class ActivePartition {
         QueueConfig latest = leadership.config().get();
         if (!latest.equals(config)) configure(latest);
         partition.setMemoryAvailable(leadership.context().memory().fits(1));
+        partition.reserveKeys(redriven.keyHashes());
         partition.onLogStart(view.log().startOffset(), nowMs);
         partition.advance(nowMs);
     }

@@ -118,7 +118,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                 (_, _, _) -> config,
                 store,
                 (_, _, _, listener) -> new RecordedOutbox(listener),
-                (_, _, _, _, _, _) -> new NothingRedriven(),
+                (_, _, _, _, _, _, _) -> new NothingRedriven(),
                 memory,
                 IDLE_MS));
         sessions = new ShareSessions(partitions, () -> image, MAX_SESSIONS, memory);

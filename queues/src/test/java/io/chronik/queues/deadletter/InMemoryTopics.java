@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -40,6 +41,14 @@ public final class InMemoryTopics implements TopicClient {
         batches.computeIfAbsent(partition, _ -> new ArrayList<>())
                 .add(MemoryRecords.withRecords(endOffset(partition), compression, records));
         endOffsets.merge(partition, (long) records.length, Long::sum);
+    }
+
+    /// Gives the last batch, of one record, a timestamp that Kafka's classes would not write.
+    public void setLastTimestamp(TopicIdPartition partition, long timestampMs) {
+        MemoryRecords last = batches.getOrDefault(partition, List.of()).getLast();
+        int baseTimestampPosition = 27;
+        last.buffer().putLong(baseTimestampPosition, timestampMs);
+        last.batches().iterator().next().setMaxTimestamp(TimestampType.CREATE_TIME, timestampMs);
     }
 
     public long startOffset(TopicIdPartition partition) {

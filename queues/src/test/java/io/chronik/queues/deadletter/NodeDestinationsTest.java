@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSource;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.server.api.configs.DeadLetterOwner;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.ResourcePermission;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -74,6 +80,21 @@ class NodeDestinationsTest {
         set(GROUP, DeadLetter.TOPIC_SETTING, topic);
 
         assertThat(((Destination.Unusable) destination()).reason()).contains(reason);
+    }
+
+    @Test
+    void aMirrorIsUnusableUntilItIsPromoted() {
+        set(GROUP, DeadLetter.TOPIC_SETTING, "dlq.jobs");
+        LinkSource source = LinkSource.of("kafka:9092", "source", Map.of());
+        Link link = new Link("east", Uuid.ONE_UUID, source, List.of(), List.of(), 0, Set.of(), Link.State.ACTIVE);
+        image = image.apply(new LinkCommand.SetLink(link));
+        Mirror mirror = new Mirror(new Uuid(2, 2), "dlq.jobs", "east", Uuid.ZERO_UUID, new MirrorState.Mirroring());
+
+        image = image.apply(new LinkCommand.SetMirror(mirror));
+        assertThat(((Destination.Unusable) destination()).reason()).contains("read-only mirror");
+
+        image = image.apply(new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(0, false, List.of()))));
+        assertThat(destination()).isInstanceOf(Destination.Ready.class);
     }
 
     @Test

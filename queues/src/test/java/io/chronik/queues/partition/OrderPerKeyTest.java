@@ -7,11 +7,14 @@ import static io.chronik.queues.partition.MemoryLog.START_MS;
 import static io.chronik.queues.partition.MemoryLog.keyed;
 import static io.chronik.queues.partition.MemoryLog.plain;
 import static io.chronik.queues.partition.MemoryLog.record;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.scan.RecordScan;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OrderPerKeyTest {
@@ -38,6 +41,25 @@ class OrderPerKeyTest {
         assertThat(queue.fetch()).isEmpty();
         queue.flush();
         assertThat(queue.fetch()).isEqualTo("1x1");
+    }
+
+    @Test
+    void aReservedKeyDeliversNothingMoreUntilItIsFree() {
+        long x = RecordScan.hash(UTF_8.encode("x"));
+        long y = RecordScan.hash(UTF_8.encode("y"));
+        queue.log.append(keyed("x"), keyed("y"));
+        queue.fetch();
+        queue.release(1, 1);
+        assertThat(queue.partition.isKeyInFlight(x)).isTrue();
+        assertThat(queue.partition.isKeyInFlight(y)).isFalse();
+
+        queue.partition.reserveKeys(Set.of(x, y));
+        queue.release(0, 0);
+        queue.log.append(keyed("z"));
+
+        assertThat(queue.fetch()).isEqualTo("2x1");
+        queue.partition.reserveKeys(Set.of(x));
+        assertThat(queue.fetch()).isEqualTo("1x2");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.chronik.queues.redrive;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,11 @@ public final class NothingRedriven implements Redriven {
     @Override
     public @Nullable Delivery acquire(String memberId, int maxRecords, int maxBytes, boolean atLeastOne) {
         return null;
+    }
+
+    @Override
+    public Set<Long> keyHashes() {
+        return Set.of();
     }
 
     @Override

@@ -18,9 +18,11 @@ import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -51,7 +53,10 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     final RedriveReport report = new RedriveReport(lanes::nowMs);
     final Ledger ledger = new Ledger();
     Supplier<Fault> faults = () -> Fault.NONE;
+    final Set<Long> keysInFlight = new HashSet<>();
     boolean copies = true;
+    boolean hasLedger = true;
+    int wakeUpCount;
 
     private final Lane lane = lanes.lane();
     private final DeadLetters deadLetters = new DeadLetters(
@@ -93,7 +98,11 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(this, deadLetters, _ -> Optional.of(DEAD.topic()), report);
         RedriveQueue queue = new RedriveQueue(
-                context, new RedriveQueue.Owner(group, JOBS, leaderEpoch, () -> {}, queues::remove), settings, lane);
+                context,
+                new RedriveQueue.Owner(
+                        group, JOBS, leaderEpoch, keysInFlight::contains, () -> wakeUpCount++, queues::remove),
+                settings,
+                lane);
         queues.add(queue);
         lane.execute(queue::start);
         return queue;
@@ -137,7 +146,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     @Override
     public boolean exists() {
-        return true;
+        return hasLedger;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.chronik.queues.partition.Acknowledgement.REJECT;
 import static io.chronik.queues.partition.Acknowledgement.RELEASE;
 import static io.chronik.queues.redrive.RedriveFixture.DEAD;
 import static io.chronik.queues.redrive.RedriveFixture.JOBS;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,7 @@ import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.redrive.RedriveFixture.Fault;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RedriveTest {
     private static final String GROUP = "workers";
@@ -174,6 +178,86 @@ class RedriveTest {
         fixture.acknowledge(queue, "m", 0, ACCEPT);
         fixture.acknowledge(queue, "m", 1, RELEASE);
         assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void withOrderPerKeyARedrivenRecordWaitsForItsKeyAndKeepsItUntilItsEndIsStored() {
+        failed(1);
+        redrive();
+        long key = RecordScan.hash(UTF_8.encode("0"));
+        fixture.keysInFlight.add(key);
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, QueueSettings.Backoff.OFF, true));
+
+        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
+        assertThat(queue.keyHashes()).containsExactly(key);
+        fixture.keysInFlight.clear();
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
+        fixture.faults = () -> Fault.LOSE_REQUEST;
+        fixture.acknowledge(queue, "m", 0, ACCEPT);
+        assertThat(queue.keyHashes()).containsExactly(key);
+
+        fixture.wakeUpCount = 0;
+        fixture.faults = () -> Fault.NONE;
+        fixture.lanes.advance(1_000);
+        assertThat(queue.keyHashes()).isEmpty();
+        assertThat(fixture.wakeUpCount).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNegativeTimestampComesBackAsNone(boolean copies) {
+        fixture.copies = copies;
+        fixture.produce(1);
+        fixture.topics.setLastTimestamp(JOBS, -5);
+        fixture.fail(GROUP, 0, 0);
+        redrive();
+
+        assertThat(fixture.fetch(fixture.lead(GROUP, 0, PLAIN), "m", 1))
+                .map(Record::timestamp)
+                .containsExactly(-1L);
+    }
+
+    @Test
+    void aDoubledAcknowledgementChangesNothing() {
+        failed(1);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 1);
+        List<Errors> response = new ArrayList<>();
+
+        var doubled = List.of(Acknowledgement.of(0, 0, ACCEPT), Acknowledgement.of(0, 0, RELEASE));
+        fixture.onLane(() -> queue.acknowledge("m", doubled, response::add));
+
+        assertThat(response).containsExactly(Errors.INVALID_RECORD_STATE);
+        assertThat(fixture.acknowledge(queue, "m", 0, ACCEPT)).containsExactly(Errors.NONE);
+    }
+
+    @Test
+    void recordsInFlightCanEndAfterTheLedgerWasDeleted() {
+        failed(1);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 1);
+        fixture.hasLedger = false;
+        fixture.faults = () -> Fault.LOSE_REQUEST;
+
+        assertThat(fixture.acknowledge(queue, "m", 0, ACCEPT)).containsExactly(Errors.NONE);
+        assertThat(queue.isActive()).isFalse();
+    }
+
+    @Test
+    void theLedgerKnowsTheFirstUnfinishedLetterOfAllGroups() {
+        failed(2);
+        fixture.fail("other", 0, 0);
+        fixture.redrive("other", RedriveFilter.ALL, false);
+        assertThat(fixture.ledger.firstUnfinished()).map(LetterId::offset).containsExactly(2L);
+        redrive();
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 1);
+
+        fixture.acknowledge(queue, "m", 0, ACCEPT);
+
+        assertThat(fixture.ledger.firstUnfinished()).map(LetterId::offset).containsExactly(1L);
     }
 
     @Test

@@ -116,6 +116,12 @@ public record RecoveryReport(
                 .ifPresent(share -> warnings.add("Share groups: " + share + " did not survive in sync. Accepted records"
                         + " may be delivered again. A group whose state is lost gets no records until you reset its"
                         + " offsets."));
+        if (plan.image().topic(InternalTopics.REDRIVE).isPresent()
+                && plan.partitions().stream().anyMatch(partition -> partition.status() != Status.IN_SYNC)) {
+            warnings.add("Redrives: if a dead-letter topic did not survive in sync, its new dead letters may count as"
+                    + " already redriven, so give its groups a new one. If " + InternalTopics.REDRIVE
+                    + " did not, a redrive may return dead letters a second time.");
+        }
     }
 
     private static void transactions(RecoveryPlan plan, LogRepair.Result repairs, List<String> warnings) {

@@ -99,7 +99,7 @@ final class QueueProcess {
                         chance,
                         queue.conditions().writeFailurePercent()),
                 deadLetters(clock),
-                (_, _, _, _, _, _) -> new NothingRedriven(),
+                (_, _, _, _, _, _, _) -> new NothingRedriven(),
                 memory,
                 IDLE_MS));
         node.metadata().addListener(partitions);

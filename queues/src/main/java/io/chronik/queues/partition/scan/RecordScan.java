@@ -78,7 +78,7 @@ public final class RecordScan {
     }
 
     /// FNV-1a with 64 bits. The hash is stored, so it must not change. Keys that collide share one order.
-    static long hash(@Nullable ByteBuffer key) {
+    public static long hash(@Nullable ByteBuffer key) {
         if (key == null) return NO_KEY;
         long hash = 0xcbf29ce484222325L;
         int end = key.position() + Math.min(key.remaining(), HASHED_KEY_BYTES);

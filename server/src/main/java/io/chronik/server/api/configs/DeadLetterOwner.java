@@ -20,7 +20,7 @@ import org.apache.kafka.common.utils.internals.SecurityUtils;
 /// group may subscribe to only later, so each copy is checked against this user's ACLs (ADR 0095).
 ///
 /// The owner is stored as a setting of the group: `PROTOCOL ADDRESS PRINCIPAL`. The node writes it, and replaces any
-/// value that a client sends. A cluster without ACLs has no owners.
+/// value that a client sends. Without ACLs, an anonymous user is not stored.
 public final class DeadLetterOwner {
     public static final String SETTING = "chronik.share.dead.letter.owner";
 
@@ -32,9 +32,10 @@ public final class DeadLetterOwner {
     /// Adds the owner to the group resources of `request` that change dead-letter settings.
     static void stamp(ApiMessage request, Caller caller, ClusterImage image) {
         if (MetadataVersions.finalized(image) < MetadataVersions.QUEUES) return;
-        boolean hasOwner = !image.security().acls().isEmpty()
-                && caller.principal().getPrincipalType().equals(KafkaPrincipal.USER_TYPE);
-        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + caller.principal();
+        KafkaPrincipal principal = caller.principal();
+        boolean isUser = principal.getPrincipalType().equals(KafkaPrincipal.USER_TYPE);
+        boolean hasOwner = hasAcls(image) || (isUser && !principal.equals(KafkaPrincipal.ANONYMOUS));
+        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + principal;
         if (request instanceof IncrementalAlterConfigsRequestData incremental) {
             for (var resource : incremental.resources()) {
                 var configs = resource.configs();
@@ -67,10 +68,18 @@ public final class DeadLetterOwner {
         return resourceType == ConfigResource.Type.GROUP.id();
     }
 
+    private static boolean hasAcls(ClusterImage image) {
+        return !image.security().acls().isEmpty();
+    }
+
+    /// Once there are ACLs, a setting without an owner counts as made by the anonymous user.
     public static Optional<Caller> of(ClusterImage image, String groupId) {
         return Optional.ofNullable(image.configOf(new ConfigResource(ConfigResource.Type.GROUP, groupId))
                         .get(SETTING))
-                .map(DeadLetterOwner::parse);
+                .map(DeadLetterOwner::parse)
+                .or(() -> hasAcls(image)
+                        ? Optional.of(Caller.ofHttp(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress()))
+                        : Optional.empty());
     }
 
     /// A value that cannot be read names a user without permissions.

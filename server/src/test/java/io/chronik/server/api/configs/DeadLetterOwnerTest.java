@@ -49,10 +49,20 @@ class DeadLetterOwnerTest {
     }
 
     @Test
-    void withoutATopicOrWithoutAclsThereIsNoOwner() {
+    void withoutATopicThereIsNoOwner() {
         assertThat(ownerChanges(WITH_ACLS, DeadLetter.TOPIC_SETTING, OpType.DELETE))
                 .containsExactly("DELETE null");
-        assertThat(ownerChanges(OPEN, DeadLetter.TOPIC_SETTING, OpType.SET)).containsExactly("DELETE null");
+    }
+
+    @Test
+    void aSettingThatIsOlderThanTheAclsBelongsToItsUserOrElseToTheAnonymousUser() {
+        Caller anonymous = Caller.ofHttp(KafkaPrincipal.ANONYMOUS, ANN.address());
+
+        assertThat(ownerChanges(OPEN, DeadLetter.TOPIC_SETTING, OpType.SET)).containsExactly("SET " + OF_ANN);
+        assertThat(ownerChanges(OPEN, anonymous, DeadLetter.TOPIC_SETTING, OpType.SET))
+                .containsExactly("DELETE null");
+        assertThat(DeadLetterOwner.of(OPEN, "g")).isEmpty();
+        assertThat(DeadLetterOwner.of(WITH_ACLS, "g").map(Caller::principal)).contains(KafkaPrincipal.ANONYMOUS);
     }
 
     @Test
@@ -80,6 +90,10 @@ class DeadLetterOwnerTest {
     }
 
     private static List<String> ownerChanges(ClusterImage image, String setting, OpType operation) {
+        return ownerChanges(image, ANN, setting, operation);
+    }
+
+    private static List<String> ownerChanges(ClusterImage image, Caller caller, String setting, OpType operation) {
         var group = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.GROUP.id())
                 .setResourceName("g");
@@ -90,7 +104,7 @@ class DeadLetterOwnerTest {
                         .setValue("other"));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(group);
-        DeadLetterOwner.stamp(request, ANN, image);
+        DeadLetterOwner.stamp(request, caller, image);
         return group.configs().stream()
                 .filter(one -> one.name().equals(DeadLetterOwner.SETTING))
                 .map(one -> OpType.forId(one.configOperation()) + " " + one.value())

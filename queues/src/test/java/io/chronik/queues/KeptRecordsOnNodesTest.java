@@ -1,0 +1,215 @@
+package io.chronik.queues;
+
+import static io.chronik.admin.AdminResults.await;
+import static io.chronik.queues.QueueCluster.ask;
+import static io.chronik.queues.QueueCluster.eventually;
+import static io.chronik.queues.ShareRequests.errorOf;
+import static io.chronik.queues.ShareRequests.summary;
+import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.redrive.RedriveRequest;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.queues.deadletter.Destination;
+import io.chronik.server.net.RawClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Delayed and redriven records on two nodes, with frequent retention checks.
+@SuppressWarnings("NullAway.Init")
+class KeptRecordsOnNodesTest {
+    /// Older than any retention.
+    private static final long OLD_MS = 1_000_000;
+
+    private static final long HOUR_MS = 3_600_000;
+
+    private static Path directory;
+    private static QueueCluster cluster;
+    private static KafkaProducer<String, String> producer;
+
+    @BeforeAll
+    static void start(@TempDir Path temporary) {
+        directory = temporary;
+        cluster = new QueueCluster(directory, 2, "log.retention.check.interval.ms=50", "log.retention.ms=-1");
+        producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.address, "enable.idempotence", false),
+                new StringSerializer(),
+                new StringSerializer());
+        NewTopic unread = new NewTopic("unread", Map.of(0, List.of(1), 1, List.of(2)));
+        await(cluster.admin
+                .createTopics(List.of(unread.configs(Map.of("retention.ms", "1"))))
+                .all());
+    }
+
+    @AfterAll
+    static void stop() {
+        producer.close();
+        cluster.close();
+    }
+
+    @Test
+    void retentionKeepsDelayedRecordsOnEveryReplicaWhileNoConsumerRuns() {
+        // Given a group with delays, and old records that are due in an hour
+        Uuid id = cluster.createQueue("later", List.of(1, 2));
+        set(ConfigResource.Type.GROUP, "later", "chronik.share.delay.enable", "true");
+        for (int i = 0; i < 2; i++) produce("later", 0, "k", dueInAnHour());
+
+        // When
+        set(ConfigResource.Type.TOPIC, "later", "retention.ms", "1");
+        awaitRetentionChecks();
+
+        // Then
+        for (String node : List.of("node-0", "node-1")) {
+            assertThat(directory.resolve(node).resolve("partitions").resolve(id + "-0"))
+                    .isDirectoryContaining(file -> file.toString().endsWith(".log") && holdsDueHeader(file));
+        }
+        await(cluster.admin
+                .deleteRecords(Map.of(new TopicPartition("later", 0), RecordsToDelete.beforeOffset(-1)))
+                .all());
+        eventually(() ->
+                assertThat(findings()).contains("DeleteRecords removed delayed records before they were due (2 "));
+    }
+
+    @Test
+    void aRedrivenRecordOutlastsRetentionAndHoldsItsKey() throws IOException {
+        // Given a redriven record of the key k, whose dead letter has expired
+        Uuid jobs = cluster.createQueue("jobs", List.of(1));
+        Uuid dead = cluster.createQueue("dlq.jobs", List.of(2));
+        set(ConfigResource.Type.GROUP, "jobs", "chronik.share.key.order.enable", "true");
+        set(ConfigResource.Type.TOPIC, "dlq.jobs", Destination.ENABLE, "true");
+        long failedMs = System.currentTimeMillis() - HOUR_MS;
+        var letter = new DeadLetter(new TopicPartition("jobs", 0), 7, "jobs", 1, "", failedMs, OLD_MS, true, 0);
+        produce("dlq.jobs", 0, "k", letter.headersAfter(new Header[0]));
+        redriveFirstLetter(dead);
+        set(ConfigResource.Type.TOPIC, "dlq.jobs", "retention.ms", "1");
+        awaitRetentionChecks();
+        assertThat(startOffset("dlq.jobs", 0)).isZero();
+
+        try (RawClient first = cluster.connect(1);
+                RawClient second = cluster.connect(1)) {
+            // When a member holds it, and records of that key and of another arrive
+            ShareRequests ann = new ShareRequests("jobs", "ann", jobs);
+            ShareRequests bob = new ShareRequests("jobs", "bob", jobs);
+            assertThat(nextDelivery(first, ann)).isEqualTo("p0 7-7x1");
+            produce("jobs", 0, "k");
+            produce("jobs", 0, "other");
+
+            // Then
+            assertThat(nextDelivery(second, bob)).isEqualTo("p0 1-1x1");
+            assertThat(errorOf(ask(first, ann.acknowledge(7, 7, ACCEPT)))).isEqualTo(Errors.NONE);
+            assertThat(nextDelivery(second, bob)).isEqualTo("p0 0-0x1");
+        }
+        eventually(() -> assertThat(startOffset("dlq.jobs", 0)).isOne());
+        assertThatThrownBy(() -> cluster.admin
+                        .deleteTopics(List.of(InternalTopics.REDRIVE))
+                        .all()
+                        .get())
+                .hasMessageContaining("chronik.deletion.protection");
+    }
+
+    private static String nextDelivery(RawClient client, ShareRequests member) {
+        AtomicReference<String> fetched = new AtomicReference<>("");
+        eventually(() -> {
+            fetched.set(summary(ask(client, member.fetch(0))));
+            assertThat(fetched.get()).containsPattern("x\\d");
+        });
+        return fetched.toString();
+    }
+
+    private static void redriveFirstLetter(Uuid deadLetterTopic) throws IOException {
+        var letters = List.of(new RedriveRequest.Letter(0, "jobs", 0, false));
+        var redrive = new RedriveRequest("jobs", "dlq.jobs", deadLetterTopic, 0, 0, letters, 1, false);
+        var request =
+                new DescribeClusterRequest.Builder(RedriveRequest.extension().request(redrive)).build();
+        try (RawClient client = cluster.connect(1)) {
+            eventually(
+                    () -> assertThat(client.send(request, 1).receive(request, 1).errorCounts())
+                            .containsOnlyKeys(Errors.NONE));
+        }
+    }
+
+    /// Waits until each node has three times deleted a delayed record of a topic that no group reads. A whole
+    /// retention check has then run on each.
+    private static void awaitRetentionChecks() {
+        for (int round = 0; round < 3; round++) {
+            long first = produce("unread", 0, "k", dueInAnHour());
+            long second = produce("unread", 1, "k", dueInAnHour());
+            eventually(() -> assertThat(List.of(startOffset("unread", 0), startOffset("unread", 1)))
+                    .containsExactly(first + 1, second + 1));
+        }
+    }
+
+    private static long produce(String topic, int partition, String key, Header... headers) {
+        return await(producer.send(new ProducerRecord<>(topic, partition, OLD_MS, key, "", List.of(headers))))
+                .offset();
+    }
+
+    private static Header dueInAnHour() {
+        String dueMs = Long.toString(System.currentTimeMillis() + HOUR_MS);
+        return new RecordHeader("chronik.due", dueMs.getBytes(UTF_8));
+    }
+
+    private static boolean holdsDueHeader(Path segment) {
+        try {
+            return Files.readString(segment, ISO_8859_1).contains("chronik.due");
+        } catch (IOException deleted) {
+            return false;
+        }
+    }
+
+    /// Returns once both nodes know the value.
+    private static void set(ConfigResource.Type type, String name, String setting, String value) {
+        ConfigResource resource = new ConfigResource(type, name);
+        Collection<AlterConfigOp> changes =
+                List.of(new AlterConfigOp(new ConfigEntry(setting, value), AlterConfigOp.OpType.SET));
+        await(cluster.admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+        for (int node : List.of(1, 2)) {
+            eventually(() -> assertThat(cluster.node(node).context().image().configOf(resource))
+                    .containsEntry(setting, value));
+        }
+    }
+
+    private static long startOffset(String topic, int index) {
+        TopicPartition partition = new TopicPartition(topic, index);
+        var offsets = cluster.admin.listOffsets(Map.of(partition, OffsetSpec.earliest()));
+        return await(offsets.partitionResult(partition)).offset();
+    }
+
+    private static String findings() {
+        var node = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        return await(cluster.admin.describeConfigs(List.of(node)).all()).values().stream()
+                .flatMap(config -> config.entries().stream())
+                .filter(entry -> entry.name().equals("chronik.health.findings"))
+                .map(entry -> String.valueOf(entry.value()))
+                .findFirst()
+                .orElse("");
+    }
+}
