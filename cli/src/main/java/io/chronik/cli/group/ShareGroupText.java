@@ -144,7 +144,7 @@ record ShareGroupText(ShareGroupDetails group, long nowMs, PrintWriter out) {
         }
         if (count == 0) return;
         table.print(out);
-        if (count > MAX_HOLDS) out.println("... and " + (count - MAX_HOLDS) + " more; -o json lists them all");
+        if (count > MAX_HOLDS) out.println("... and " + (count - MAX_HOLDS) + " more; -o json lists them");
         out.println();
     }
 }

@@ -137,7 +137,8 @@ public final class ConsumeCommand implements Callable<Integer> {
             paramLabel = "accept|release|reject",
             defaultValue = "accept",
             description = "How --share acknowledges a printed record: as done, to be delivered again, or as a dead"
-                    + " letter (default: ${DEFAULT-VALUE}).")
+                    + " letter (default: ${DEFAULT-VALUE}). A release uses up a delivery attempt; to only look at the"
+                    + " records, consume without --share.")
     private Acknowledgement acknowledgement = Acknowledgement.accept;
 
     @Option(

@@ -18,11 +18,15 @@ final class QueueEnd implements ShareConsumeLoop.End {
     /// How often to ask while records keep arriving.
     private static final long BUSY_INTERVAL_MS = 1_000;
 
+    /// A partition has no figures while its leader loads it, which is not worth a warning.
+    private static final long QUIET_MS = 5_000;
+
     private final Map<TopicPartition, Long> endOffsets;
     private final Supplier<List<ShareGroupDetails.Row>> partitions;
     private final LongSupplier clockMs;
     private final Consumer<String> warnings;
     private final Set<TopicPartition> reported = new HashSet<>();
+    private final long startMs;
     private long askedMs;
     private boolean wasDrained;
 
@@ -37,7 +41,8 @@ final class QueueEnd implements ShareConsumeLoop.End {
         this.partitions = partitions;
         this.clockMs = clockMs;
         this.warnings = warnings;
-        this.askedMs = clockMs.getAsLong();
+        this.startMs = clockMs.getAsLong();
+        this.askedMs = startMs;
     }
 
     /// A record that is not waiting may be on its way to this consumer. So a drained queue ends the command only
@@ -77,5 +82,7 @@ final class QueueEnd implements ShareConsumeLoop.End {
 
     private void report(TopicPartition partition, ShareGroupDetails.Row row) {
         if (row.stall() != null && reported.add(partition)) warnings.accept(partition + " is stalled: " + row.stall());
+        if (row.error() != null && askedMs - startMs >= QUIET_MS && reported.add(partition))
+            warnings.accept("waiting for " + partition + ": " + row.error());
     }
 }

@@ -73,6 +73,19 @@ class QueueEndTest {
         assertThat(warnings).containsExactly("jobs-0 is stalled: the dead-letter topic is missing");
     }
 
+    @Test
+    void aPartitionThatStaysUnavailableIsReportedOnce() {
+        rows = List.of(
+                new Row("jobs", 0, null, null, null, null, null, List.of(), null, "it has no leader", List.of()));
+        assertThat(endsAfterTwoEmptyPolls()).isFalse();
+        assertThat(warnings).isEmpty();
+
+        nowMs += 5_000;
+
+        assertThat(endsAfterTwoEmptyPolls()).isFalse();
+        assertThat(warnings).containsExactly("waiting for jobs-0: it has no leader");
+    }
+
     private boolean endsAfterTwoEmptyPolls() {
         boolean afterOne = end.isReached(true);
         return afterOne || end.isReached(true);

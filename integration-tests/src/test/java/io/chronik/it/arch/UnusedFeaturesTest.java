@@ -21,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|telemetry)|org\\.apache\\.avro|com\\.squareup"
-                    + "|com\\.google\\.protobuf|com\\.networknt|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry)"
+                    + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
+                    + "|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
     void theirImplementationIsLoadedByTheFirstRequest(@TempDir Path directory) throws Exception {
@@ -46,15 +47,33 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.share.ShareGroupApis",
                             "io.chronik.groups.streams.StreamsAuthorization",
                             "io.chronik.links.LinksFeature",
+                            "io.chronik.queues.QueuesFeature",
+                            "io.chronik.queues.DeadLetterService",
+                            "io.chronik.queues.QueueUses",
+                            "io.chronik.queues.state.ShareStates",
+                            "io.chronik.queues.state.StateStore",
+                            "io.chronik.queues.status.QueueStatusWiring",
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",
                             "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
-                            // The JVM loads, without linking them, the types that the lambdas of a feature return.
+                            // The JVM loads, without linking them, the types that a feature's lambdas name.
                             "io.chronik.groups.api.GroupApis",
                             "io.chronik.links.service.NodeLinks",
+                            "io.chronik.queues.QueueService",
+                            "io.chronik.queues.deadletter.DeadLetterResumption",
+                            "io.chronik.queues.deadletter.DeadLetters",
+                            "io.chronik.queues.deadletter.Destination",
+                            "io.chronik.queues.deadletter.Outbox",
+                            "io.chronik.queues.deadletter.TopicClient",
+                            "io.chronik.queues.redrive.Redriven",
+                            "io.chronik.queues.redrive.Redrives",
+                            "io.chronik.queues.retention.QueueRetention",
+                            "io.chronik.queues.runtime.SharePartitions",
+                            "io.chronik.queues.state.StateService",
+                            "io.chronik.queues.status.NodeQueueStatus",
                             "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.registry.store.RegistryView",
                             "io.chronik.registry.validation.ValidationThreads",
@@ -71,7 +90,10 @@ class UnusedFeaturesTest {
             // Then
             assertThat(featureClasses(classLog))
                     .contains("io.chronik.groups.coordinator.Groups")
-                    .doesNotContain("io.chronik.transactions.coordinator.Transactions");
+                    .doesNotContain(
+                            "io.chronik.transactions.coordinator.Transactions",
+                            "io.chronik.queues.runtime.ShareShard",
+                            "io.chronik.queues.state.StateShard");
         }
     }
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What an operator sees of a share group on three nodes.
@@ -86,8 +87,10 @@ class QueueOperationsTest extends ClusterTestBase {
         }
     }
 
+    /// Unit tests show the parts: `DueSinceTest`, `ShareGroupReaderTest` and `QueueStatusReaderTest`.
     @Test
     @Order(2)
+    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
     void theFiguresNeedNoConsumerNameWhoHoldsARecordAndSayWhenTheLeaderIsGone() {
         // Given a record of an hour ago, and a group that no consumer has joined
         String topic = cluster.createTopic("held", 1, 1);

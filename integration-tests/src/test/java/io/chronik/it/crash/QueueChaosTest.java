@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 /// again after a confirmed accept.
 ///
 /// The nightly run has at least 1,000,000 jobs (`-Dit.records=N`), and kills each kind of victim 10 times
-/// (`-Dit.faults=N`). It prints how long delivery paused after each kill of a leader.
+/// (`-Dit.faults=N`). A single round kills only a leader and a consumer. The test prints how long delivery paused
+/// after each kill of a leader.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class QueueChaosTest {
@@ -121,9 +122,11 @@ class QueueChaosTest {
         pausesMs.add((awaitServed(partition) - killNs) / 1_000_000);
         restart(cluster, leader);
 
-        String stateKey = topic + ":" + cluster.describe(topic).topicId() + ":" + partition;
-        killCoordinator(cluster, Topic.SHARE_GROUP_STATE_TOPIC_NAME, stateKey);
-        killCoordinator(cluster, Topic.GROUP_METADATA_TOPIC_NAME, topic);
+        if (ROUNDS > 1) {
+            String stateKey = topic + ":" + cluster.describe(topic).topicId() + ":" + partition;
+            killCoordinator(cluster, Topic.SHARE_GROUP_STATE_TOPIC_NAME, stateKey);
+            killCoordinator(cluster, Topic.GROUP_METADATA_TOPIC_NAME, topic);
+        }
         killConsumer(cluster, topic);
     }
 

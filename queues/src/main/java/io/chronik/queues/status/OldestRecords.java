@@ -15,7 +15,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The age of a share partition's oldest unfinished record. It remembers the records that it has read, so a queue that
-/// stands still costs no further read. Thread-safe.
+/// is stalled costs no further read. Thread-safe.
 final class OldestRecords {
     /// At this size, all are forgotten.
     private static final int MAX_REMEMBERED = 20_000;
