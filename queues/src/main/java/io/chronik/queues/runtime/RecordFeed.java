@@ -36,6 +36,7 @@ final class RecordFeed {
     /// Where the last excerpt of records that are delivered again ended, and how much the next such read takes.
     private long scatteredEndOffset = -1;
 
+    private long scatteredOffsetCount;
     private int scatteredReadBytes = MIN_SCATTERED_READ_BYTES;
     private boolean scanWanted;
     private boolean continuing;
@@ -90,7 +91,10 @@ final class RecordFeed {
             LogExcerpt excerpt =
                     excerpts.at(source.request(offset, readBytes, partition.needsRecords()), wantedOffsets);
             if (excerpt == null) return offset;
-            if (!isNew) scatteredEndOffset = excerpt.read().endOffset();
+            if (!isNew) {
+                scatteredEndOffset = excerpt.read().endOffset();
+                scatteredOffsetCount = scatteredEndOffset - excerpt.read().readOffset();
+            }
             LogRead read = excerpt.from(offset, leftBytes, claim.atLeastOneBatch() && outgoing.sizeBytes() == 0);
             if (read == null) return offset;
             int beforeBytes = outgoing.sizeBytes();
@@ -100,9 +104,11 @@ final class RecordFeed {
         }
     }
 
-    /// Records that are delivered again may lie far apart or side by side. Reads grow while they follow each other.
+    /// Records that are delivered again may lie far apart or side by side. Reads grow while the gap between two
+    /// is no longer than the first.
     private int scatteredReadBytes(long offset) {
-        if (offset == scatteredEndOffset) scatteredReadBytes = Math.min(READ_AHEAD_BYTES, 4 * scatteredReadBytes);
+        boolean near = offset >= scatteredEndOffset && offset - scatteredEndOffset <= scatteredOffsetCount;
+        if (near) scatteredReadBytes = Math.min(READ_AHEAD_BYTES, 4 * scatteredReadBytes);
         else scatteredReadBytes = Math.max(MIN_SCATTERED_READ_BYTES, scatteredReadBytes / 2);
         return scatteredReadBytes;
     }
