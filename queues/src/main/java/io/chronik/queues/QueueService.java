@@ -19,6 +19,7 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.TopicSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.lane.Lanes;
+import org.apache.kafka.common.internals.Topic;
 
 /// What serves share consumers on one node. The first request that needs it builds it.
 record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApis apis) implements AutoCloseable {
@@ -67,8 +68,14 @@ record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApi
                         ? new QueueSettings.Delay(true, group.delayHeader(), retentionMs(node, image, topic))
                         : QueueSettings.Delay.OFF,
                 group.keyOrder(),
-                QueueSettings.Limits.DEFAULTS);
+                limits(node, image));
         return new QueueConfig(settings, group.readCommitted(), group.offsetReset());
+    }
+
+    /// A snapshot is one batch of the state topic.
+    private static QueueSettings.Limits limits(NodeConfig node, ClusterImage image) {
+        var log = TopicSettings.logSettings(image, Topic.SHARE_GROUP_STATE_TOPIC_NAME, node);
+        return QueueSettings.Limits.forSnapshotsOf(log.message().maxBytes());
     }
 
     private static long retentionMs(NodeConfig node, ClusterImage image, String topic) {

@@ -79,7 +79,6 @@ final class Intake {
         long stoppedAt = recordScan().scan(batch, window.endOffset(), sorter);
         sorter.flush();
         window.skipTo(stoppedAt);
-        if (sorter.parkingRefused) window.onParkingRefused();
     }
 
     /// Sorts the records of one batch. Consecutive ordinary records become one run.
@@ -90,7 +89,6 @@ final class Intake {
         private long roomToPark = window.roomToPark(settings);
         private long ordinaryCount;
         private long parkedCount;
-        private boolean parkingRefused;
 
         Sorter(long room, long nowMs) {
             this.room = room;
@@ -106,8 +104,12 @@ final class Intake {
             }
             boolean keyBusy = keyHash != RecordScan.NO_KEY && keys.isBusy(keyHash);
             boolean parks = keyBusy || dueIndex.claims(offset, keyHash, dueMs);
-            parkingRefused = parks && roomToPark <= 0;
-            if (parkingRefused) return false;
+            // A delayed record that heads its key is not parked, but takes memory outside the window too.
+            boolean delayed = dueMs > nowMs;
+            if ((parks || delayed) && roomToPark <= 0) {
+                window.onParkingRefused(delayed ? dueMs : Long.MAX_VALUE);
+                return false;
+            }
             if (parks) park(offset, keyBusy, keyHash, dueMs);
             else enter(offset, settings.keyOrder() ? keyHash : RecordScan.NO_KEY, dueMs);
             if (!parks || settings.window() == QueueSettings.Window.OFFSETS) room--;

@@ -60,9 +60,9 @@ final class Journal {
         changed.add(firstOffset, lastOffset);
     }
 
+    /// Kafka's ranges call a listed run finished whatever happens to it, so they need no further write.
     void note(Run run) {
-        note(run.firstOffset(), run.lastOffset());
-        if (run.listed()) changedListed.add(run.firstOffset(), run.lastOffset());
+        (run.listed() ? changedListed : changed).add(run.firstOffset(), run.lastOffset());
     }
 
     void noteFinished(Run run) {

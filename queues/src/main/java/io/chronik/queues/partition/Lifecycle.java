@@ -210,6 +210,7 @@ final class Lifecycle {
     /// Kafka's ranges have no time, so a run that waits is listed in the extension.
     private void holdUntil(Run run, State state, long deadlineMs) {
         Run waiting = run.asListed().in(state, deadlineMs);
+        if (!run.listed()) journal.note(run);
         journal.note(waiting);
         table.add(waiting);
     }

@@ -65,6 +65,20 @@ public record QueueSettings(
     /// @param parkedRecords delayed records, and records behind an earlier one of their key; at most 16 bytes each
     /// @param delayedKeys with order per key, the keys whose next record is not due
     public record Limits(int parkedRecords, int delayedKeys) {
-        public static final Limits DEFAULTS = new Limits(4_000_000, 10_000);
+        public static final Limits DEFAULTS = new Limits(4_000_000, 100_000);
+
+        /// What a snapshot needs for a key's delayed record and for its backlog.
+        private static final int KEY_BYTES = 36;
+
+        /// What it needs for the records in the window.
+        private static final int WINDOW_BYTES = 512 * 1024;
+
+        private static final int MIN_DELAYED_KEYS = 1_000;
+
+        /// The defaults, or less if a snapshot of the state could otherwise exceed `maxBytes`.
+        public static Limits forSnapshotsOf(int maxBytes) {
+            int keys = Math.clamp((maxBytes - WINDOW_BYTES) / KEY_BYTES, MIN_DELAYED_KEYS, DEFAULTS.delayedKeys);
+            return new Limits(DEFAULTS.parkedRecords, keys);
+        }
     }
 }

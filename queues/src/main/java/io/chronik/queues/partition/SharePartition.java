@@ -74,7 +74,7 @@ public final class SharePartition {
                 nowMs);
     }
 
-    /// While the node has no memory to spare, no more records are parked.
+    /// While the node has no memory to spare, no more records wait outside the window.
     public void setMemoryAvailable(boolean available) {
         window.setMemoryAvailable(available);
     }
@@ -105,6 +105,7 @@ public final class SharePartition {
 
     /// Ends the locks and waits that are over.
     public void advance(long nowMs) {
+        window.advance(nowMs);
         counters.expired += waits.expireLocks(nowMs);
         waits.endBackoffs(nowMs);
         waits.endDelays(nowMs);
@@ -231,6 +232,7 @@ public final class SharePartition {
     public void onWritten(long nowMs) {
         journal.onWritten();
         lifecycle.freeKeys();
+        window.reconsiderNext();
         advance(nowMs);
     }
 
@@ -269,15 +271,6 @@ public final class SharePartition {
         return window.endOffset();
     }
 
-    /// No record that has been read and is delayed, or may be, lies below it. `Long.MAX_VALUE` if there is none.
-    public long firstDelayedOffset() {
-        long first = Math.min(dueIndex.firstOffset(), keys.firstOffset());
-        for (Run run : table.all()) {
-            if (run.state() == State.DELAYED || !run.inspected()) return Math.min(first, run.firstOffset());
-        }
-        return first;
-    }
-
     /// An estimate.
     public long heapBytes() {
         return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes();
@@ -312,7 +305,7 @@ public final class SharePartition {
 
     private void apply(QueueSettings settings, boolean keyOrderChanged, boolean delayChanged, long nowMs) {
         lifecycle.configure(settings, nowMs);
-        window.onSettingsChanged();
+        window.reconsiderNext();
         if (!settings.delay().enabled()) dueIndex.close();
         if (keyOrderChanged || delayChanged) inspection.restart(keyOrderChanged);
         finishRemovedRuns();

@@ -21,6 +21,9 @@ final class Window {
     /// Whether the record at the end offset is known to need parking.
     private boolean nextNeedsParking;
 
+    /// When that record is due, or `Long.MAX_VALUE`.
+    private long nextDueMs = Long.MAX_VALUE;
+
     Window(RunTable table, DueIndex dueIndex, KeyQueues keys, Journal journal, long endOffset) {
         this.table = table;
         this.dueIndex = dueIndex;
@@ -65,13 +68,19 @@ final class Window {
         skipTo(offset);
     }
 
-    void onParkingRefused() {
+    /// @param dueMs `Long.MAX_VALUE` unless the record is delayed
+    void onParkingRefused(long dueMs) {
         nextNeedsParking = true;
+        nextDueMs = dueMs;
     }
 
-    /// The next record may be treated differently under new settings.
-    void onSettingsChanged() {
+    /// The next record may no longer need parking, because its key is free or the settings have changed.
+    void reconsiderNext() {
         nextNeedsParking = false;
+    }
+
+    void advance(long nowMs) {
+        if (nowMs >= nextDueMs) reconsiderNext();
     }
 
     void setMemoryAvailable(boolean available) {

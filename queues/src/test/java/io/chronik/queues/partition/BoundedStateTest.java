@@ -2,11 +2,15 @@ package io.chronik.queues.partition;
 
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
+import static io.chronik.queues.partition.MemoryLog.START_MS;
 import static io.chronik.queues.partition.MemoryLog.dueIn;
 import static io.chronik.queues.partition.MemoryLog.keyed;
 import static io.chronik.queues.partition.MemoryLog.plain;
+import static io.chronik.queues.partition.MemoryLog.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.queues.partition.QueueSettings.Limits;
+import io.chronik.queues.partition.QueueStatus.Stall;
 import io.chronik.queues.partition.stored.StoredRange;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -53,6 +57,32 @@ class BoundedStateTest {
         queue.sleep(1);
         assertThat(queue.consumeAll()).isEqualTo(1_000);
         assertThat(queue.status().delayed()).isEqualTo(999_000);
+    }
+
+    @Test
+    void theMostDelayedKeysFitIntoASnapshotAndSurviveAFailover() {
+        assertThat(Limits.forSnapshotsOf(4 << 20)).isEqualTo(Limits.DEFAULTS);
+        int maxBytes = 1 << 20;
+        DrivenPartition queue = new DrivenPartition(tuning -> {
+            tuning.delay = true;
+            tuning.keyOrder = true;
+            tuning.limits = Limits.forSnapshotsOf(maxBytes);
+        });
+        queue.log.endOffset = 1L << 40;
+        queue.moveLogStart(queue.log.endOffset);
+        for (int key = 0; key < 20_000; key++)
+            queue.log.append(record("k" + key, START_MS + 1 + key), keyed("k" + key), plain());
+
+        long keys = queue.consumeAll();
+        assertThat(keys).isEqualTo(queue.tuning.limits.delayedKeys());
+        assertThat(queue.status().stall()).isEqualTo(Stall.DELAYED_KEYS_LIMIT);
+        assertThat(queue.store.sizeBytes()).isLessThan(maxBytes / 2);
+
+        queue.failOver();
+        queue.restore();
+        assertThat(queue.fetch()).isEmpty();
+        queue.sleep(20_000);
+        assertThat(queue.consumeAll()).isEqualTo(60_000 - keys);
     }
 
     @Test

@@ -186,12 +186,22 @@ class DelayedDeliveryTest {
     }
 
     @Test
+    void aRecordThatCouldNotBeParkedIsDeliveredWhenItIsDue() {
+        queue.partition.setMemoryAvailable(false);
+        queue.log.append(dueIn(100), plain());
+        assertThat(queue.fetch()).isEmpty();
+
+        queue.sleep(100);
+
+        assertThat(queue.fetch()).isEqualTo("0-1x1");
+    }
+
+    @Test
     void aScanCountsDelayedRecordsWithoutAConsumer() {
         queue.log.append(plain(), dueIn(100), dueIn(100));
 
         queue.partition.scan(queue.log.read(queue.partition.scanOffset(queue.nowMs)), queue.nowMs);
 
         assertThat(queue.status()).returns(2L, QueueStatus::delayed).returns(1L, QueueStatus::waiting);
-        assertThat(queue.partition.firstDelayedOffset()).isEqualTo(1);
     }
 }

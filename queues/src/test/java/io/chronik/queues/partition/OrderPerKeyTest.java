@@ -139,6 +139,24 @@ class OrderPerKeyTest {
     }
 
     @Test
+    void withoutMemoryNoMoreKeysAreDelayed() {
+        queue.configure(tuning -> tuning.delay = true);
+        queue.partition.setMemoryAvailable(false);
+        queue.log.append(keyed("x"), record("y", START_MS + 100), keyed("z"));
+
+        assertThat(queue.fetch()).isEqualTo("0x1");
+        assertThat(queue.status().stall()).isEqualTo(Stall.PARKED_LIMIT);
+    }
+
+    @Test
+    void withoutMemoryARecordIsStillDeliveredOnceItsKeyIsFree() {
+        queue.partition.setMemoryAvailable(false);
+        queue.log.append(keyed("x"), keyed("x"), keyed("x"));
+
+        assertThat(queue.consumeAll()).isEqualTo(3);
+    }
+
+    @Test
     void turningItOnOrdersTheRecordsThatAreAlreadyInTheWindow() {
         queue.configure(tuning -> tuning.keyOrder = false);
         queue.log.append(keyed("x"), keyed("x"), keyed("x"));

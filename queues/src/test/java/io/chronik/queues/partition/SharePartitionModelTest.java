@@ -93,6 +93,7 @@ class SharePartitionModelTest {
             else if (choice < 94) failOver();
             else if (choice < 96) deliverTimedOutWrite();
             else if (choice < 97) removeRecords();
+            else if (choice < 98) queue.partition.setMemoryAvailable(random.nextBoolean());
             else if (reconfigures) reconfigure();
         }
 

@@ -17,10 +17,11 @@ import java.util.function.Supplier;
 ///     version | sequence | deadLetterCount | schedule* | cleared* | listed* | backlog*
 ///     schedule: headerLength | header | maxDelayMs | flags (1 includesKeyed, 2 open) | cursorDueMs | cursorOffset
 ///               | (range | count | earliestDueMs)*
-///     cleared:  range
-///     listed:   range | deliveryCount | notBeforeMs | archiving (0 or 1)
+///     cleared:  nextRange
+///     listed:   nextRange | deliveryCount | notBeforeMs | archiving (0 or 1)
 ///     backlog:  range | keyHash | count
 ///     range:    firstOffset | lastOffset - firstOffset
+///     nextRange: a range whose first offset counts from the last offset of the one before it in its list, or from 0
 final class ExtensionCodec {
     private static final int VERSION = 0;
 
@@ -32,7 +33,7 @@ final class ExtensionCodec {
         out.number(extension.sequence());
         out.number(extension.deadLetterCount());
         out.list(extension.schedules(), out::schedule);
-        out.list(extension.cleared(), range -> out.range(range.firstOffset(), range.lastOffset()));
+        out.list(extension.cleared(), range -> out.nextRange(range.firstOffset(), range.lastOffset()));
         out.list(extension.listed(), out::listed);
         out.list(extension.backlogs(), out::backlog);
         return out.bytes.toByteArray();
@@ -47,7 +48,7 @@ final class ExtensionCodec {
                     in.number(),
                     in.number(),
                     in.list(in::schedule),
-                    in.list(in::range),
+                    in.list(in::nextRange),
                     in.list(in::listed),
                     in.list(in::backlog));
             check(!bytes.hasRemaining(), "bytes after its end");
@@ -63,6 +64,7 @@ final class ExtensionCodec {
 
     private static final class Writer {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private long previousOffset;
 
         void schedule(StoredSchedule schedule) {
             byte[] header = schedule.rule().header().getBytes(UTF_8);
@@ -82,7 +84,7 @@ final class ExtensionCodec {
         }
 
         void listed(ListedRange listed) {
-            range(listed.firstOffset(), listed.lastOffset());
+            nextRange(listed.firstOffset(), listed.lastOffset());
             number(listed.deliveryCount());
             number(listed.notBeforeMs());
             number(listed.archiving() ? 1 : 0);
@@ -99,7 +101,13 @@ final class ExtensionCodec {
             number(lastOffset - firstOffset);
         }
 
+        void nextRange(long firstOffset, long lastOffset) {
+            range(firstOffset - previousOffset, lastOffset - previousOffset);
+            previousOffset = lastOffset;
+        }
+
         <T> void list(List<T> items, Consumer<T> item) {
+            previousOffset = 0;
             number(items.size());
             items.forEach(item);
         }
@@ -113,6 +121,7 @@ final class ExtensionCodec {
 
     private static final class Reader {
         private final ByteBuffer bytes;
+        private long previousOffset;
 
         Reader(ByteBuffer bytes) {
             this.bytes = bytes;
@@ -133,7 +142,7 @@ final class ExtensionCodec {
         }
 
         ListedRange listed() {
-            OffsetRange range = range();
+            OffsetRange range = nextRange();
             long deliveryCount = number();
             check(deliveryCount >= 0 && deliveryCount <= Short.MAX_VALUE, "a delivery count is out of range");
             return new ListedRange(
@@ -150,7 +159,16 @@ final class ExtensionCodec {
             return new OffsetRange(firstOffset, firstOffset + number());
         }
 
+        OffsetRange nextRange() {
+            OffsetRange relative = range();
+            var range =
+                    new OffsetRange(previousOffset + relative.firstOffset(), previousOffset + relative.lastOffset());
+            previousOffset = range.lastOffset();
+            return range;
+        }
+
         <T> List<T> list(Supplier<T> item) {
+            previousOffset = 0;
             List<T> items = new ArrayList<>();
             for (int left = length(); left > 0; left--) items.add(item.get());
             return items;

@@ -18,14 +18,14 @@ class StateExtensionTest {
             2,
             List.of(new StoredSchedule(
                     new DelayRule("d", 9, true), true, 300, 4, List.of(new StoredSchedule.Region(5, 8, 2, 7)))),
-            List.of(new OffsetRange(10, 19)),
+            List.of(new OffsetRange(10, 19), new OffsetRange(22, 22)),
             List.of(new ListedRange(10, 19, 1, 6, false)),
             List.of(new StoredBacklog(-1, 20, 30, 4)));
 
     @Test
     void theBytesOfVersionZeroNeverChange() {
         byte[] bytes = HexFormat.of()
-                .parseHex("000302" + "0101640903ac02040105030207" + "010a09" + "010a09010600"
+                .parseHex("000302" + "0101640903ac02040105030207" + "020a090300" + "010a09010600"
                         + "01140affffffffffffffffff0104");
 
         assertThat(STATE.encode()).isEqualTo(bytes);
