@@ -37,6 +37,13 @@ final class QueueMutants {
                     "if (run.deliveryCount() > settings.deliveryCountLimit()) {",
                     0L),
             mutant(
+                    "a record is given up as soon as its last attempt begins",
+                    "partition/Lifecycle",
+                    "counters.delivered += run.count();",
+                    "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
+                            + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",
+                    0L),
+            mutant(
                     "delayed records are due early",
                     "Waits",
                     "dueIndex.takeDue(dueMs)",

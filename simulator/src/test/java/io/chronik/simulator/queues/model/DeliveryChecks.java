@@ -94,6 +94,16 @@ final class DeliveryChecks {
         }
     }
 
+    /// A record's last attempt lasts as long as any other. Until it has ended, the record has not failed, and the
+    /// next one of its key must wait.
+    static void checkNotHeld(ModelRecord record, Tenure tenure, long nowMs) {
+        if (record.accepted || record.rejected || !record.rules.keeps(GroupRules::deadLetters)) return;
+        for (Delivery delivery : record.deliveries) {
+            boolean held = tenure.equals(delivery.tenure) && nowMs + ROUNDING_MS < delivery.heldUntilMs();
+            check(!held, "Q1: stored as finished during %s: %s", delivery, record);
+        }
+    }
+
     /// Every attempt but the last was used by a delivery that counts, or by one of `unseenCount` that no response
     /// has shown.
     static void checkAttempts(ModelRecord record, int unseenCount) {

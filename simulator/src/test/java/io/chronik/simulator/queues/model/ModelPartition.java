@@ -27,16 +27,17 @@ final class ModelPartition {
         this.rules = rules;
     }
 
-    void onCommitted(RecordBatch batch) {
+    void onCommitted(RecordBatch batch, int deadFetchCount) {
         for (Record record : batch) {
             if (batch.isControlBatch()) onMarker(batch.producerId(), ControlRecordType.parse(record.key()));
-            else onRecord(batch, record);
+            else onRecord(batch, record, deadFetchCount);
         }
     }
 
-    private void onRecord(RecordBatch batch, Record stored) {
+    private void onRecord(RecordBatch batch, Record stored, int deadFetchCount) {
         Transaction transaction = batch.isTransactional() ? Transaction.OPEN : Transaction.COMMITTED;
-        ModelRecord record = new ModelRecord(index, stored.offset(), Content.of(stored), transaction, rules.fromNow());
+        ModelRecord record = new ModelRecord(
+                index, stored.offset(), Content.of(stored), transaction, rules.fromNow(), deadFetchCount);
         byOffset.add(record);
         records.add(record);
         unfinished.add(record);

@@ -36,6 +36,10 @@ final class ModelRecord {
     final long offset;
     final Content content;
     final RuleHistory.Span rules;
+
+    /// See [Verdicts#deadFetchCount].
+    final int earlierDeadFetchCount;
+
     final List<Delivery> deliveries = new ArrayList<>();
 
     /// Each says that the record is never delivered again.
@@ -62,12 +66,19 @@ final class ModelRecord {
     private boolean takenForCommitted;
     private boolean takenForAborted;
 
-    ModelRecord(int partition, long offset, Content content, Transaction transaction, RuleHistory.Span rules) {
+    ModelRecord(
+            int partition,
+            long offset,
+            Content content,
+            Transaction transaction,
+            RuleHistory.Span rules,
+            int earlierDeadFetchCount) {
         this.partition = partition;
         this.offset = offset;
         this.content = content;
         this.transaction = transaction;
         this.rules = rules;
+        this.earlierDeadFetchCount = earlierDeadFetchCount;
     }
 
     boolean isBetween(long firstOffset, long lastOffset) {

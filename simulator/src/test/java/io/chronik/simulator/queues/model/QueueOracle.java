@@ -62,7 +62,7 @@ public final class QueueOracle {
 
     /// A leader has declared `batch` committed, in any partition of the cluster.
     public void onCommitted(int partition, RecordBatch batch) {
-        if (cluster.topics().isData(partition)) partitions.get(partition).onCommitted(batch);
+        if (cluster.topics().isData(partition)) partitions.get(partition).onCommitted(batch, verdicts.deadFetchCount());
         else written.onCommitted(partition, batch);
     }
 
@@ -238,8 +238,11 @@ public final class QueueOracle {
                 .toList();
         List<ModelRecord> finished =
                 outside.stream().filter(tenure::hasFinished).toList();
-        for (ModelRecord record : finished)
+        for (ModelRecord record : finished) {
             check(verdicts.mayBeFinished(record), "Q1: %s stores as finished: %s", node, record);
+            if (!verdicts.isDeleted(record))
+                DeliveryChecks.checkNotHeld(record, tenure, cluster.time().nowMs());
+        }
         return () -> {
             if (startOffset != StoredState.NO_START_OFFSET) verdicts.onStartedBy(partition, startOffset);
             outside.forEach(record -> record.storedOutsideWindow = true);
@@ -281,7 +284,7 @@ public final class QueueOracle {
     public Set<Situation> atEnd() {
         for (ModelPartition partition : partitions) {
             for (ModelRecord record : partition.records())
-                DeliveryChecks.checkAttempts(record, verdicts.unseenAttempts());
+                DeliveryChecks.checkAttempts(record, verdicts.unseenAttempts(record));
         }
         return seen;
     }

@@ -40,8 +40,14 @@ final class Verdicts {
         overdue.remove(fetch);
     }
 
-    int unseenAttempts() {
-        return overdue.size();
+    /// The overdue fetches that can acquire no record that is committed from now on.
+    int deadFetchCount() {
+        return (int)
+                overdue.stream().filter(fetch -> !fetch.node.process.isAlive()).count();
+    }
+
+    int unseenAttempts(ModelRecord record) {
+        return overdue.size() - record.earlierDeadFetchCount;
     }
 
     boolean isDeleted(ModelRecord record) {
@@ -70,6 +76,7 @@ final class Verdicts {
     }
 
     private boolean isGivenUp(ModelRecord record) {
-        return record.rejected || record.attempts() + unseenAttempts() >= record.rules.least(GroupRules::deliveryLimit);
+        return record.rejected
+                || record.attempts() + unseenAttempts(record) >= record.rules.least(GroupRules::deliveryLimit);
     }
 }
