@@ -142,13 +142,8 @@ public final class ConfigAlteration {
         Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         if (resource.type() == ConfigResource.Type.GROUP) ShareGroupCheck.check(image, name, value);
-        if (SINCE_QUEUES.contains(name) && MetadataVersions.finalized(image) < MetadataVersions.QUEUES) {
-            throw new InvalidConfigurationException(
-                    MetadataVersions.notFinalized(image, MetadataVersions.QUEUES, "The setting " + name));
-        }
         if (BalancerSettings.NAMES.contains(name)) requireVersion(MetadataVersions.OPERATIONS, name);
-        if (name.equals(MemoryKind.QUEUES.setting()) || name.equals(MemoryKind.CLIENTS.setting()))
-            requireVersion(MetadataVersions.QUEUES, name);
+        if (SINCE_QUEUES.contains(name)) requireVersion(MetadataVersions.QUEUES, name);
     }
 
     private void requireVersion(short version, String setting) {
