@@ -1,6 +1,7 @@
 package io.chronik.groups.coordinator;
 
 import io.chronik.base.Lane;
+import io.chronik.groups.sharestate.StartOffsets;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.coordinator.ShareStateAdmin;
 import java.util.List;
@@ -20,12 +21,15 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 /// The share groups (KIP-932) among [Groups]. Threads, futures and errors are as there.
 public final class ShareGroups {
     private final Groups groups;
+    private final Supplier<ClusterImage> image;
+    private final StartOffsets starts = new StartOffsets();
     private final ShareHeartbeats heartbeats;
 
     /// `image` is the node's current one.
     public ShareGroups(Groups groups, Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, Lane timers) {
         this.groups = groups;
-        this.heartbeats = new ShareHeartbeats(states, image, timers);
+        this.image = image;
+        this.heartbeats = new ShareHeartbeats(states, image, starts, timers);
     }
 
     public CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(
@@ -61,8 +65,15 @@ public final class ShareGroups {
         return groups.ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
             return new ShareAdmission(shards.admission())
-                    .reset(request, () -> shards.library().alterShareGroupOffsets(context, request.groupId(), request));
+                    .reset(request, () -> shards.library().alterShareGroupOffsets(context, request.groupId(), request))
+                    .thenApply(altered -> noteReset(request.groupId(), altered));
         });
+    }
+
+    private AlterShareGroupOffsetsResponseData noteReset(String groupId, AlterShareGroupOffsetsResponseData altered) {
+        for (var result : altered.responses())
+            image.get().topic(result.topicId()).ifPresent(topic -> starts.onReset(groupId, topic));
+        return altered;
     }
 
     public CompletableFuture<DeleteShareGroupOffsetsResponseData> deleteOffsets(

@@ -61,7 +61,7 @@ final class ShareHeartbeats {
     private final Supplier<ShareStateAdmin> states;
     private final Supplier<ClusterImage> image;
     private final Lane timers;
-    private final StartOffsets starts = new StartOffsets();
+    private final StartOffsets starts;
     /// By group, the states that are being created. True if that succeeds.
     private final Map<String, CompletableFuture<Boolean>> creations = new ConcurrentHashMap<>();
 
@@ -81,9 +81,10 @@ final class ShareHeartbeats {
         }
     }
 
-    ShareHeartbeats(Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, Lane timers) {
+    ShareHeartbeats(Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, StartOffsets starts, Lane timers) {
         this.states = states;
         this.image = image;
+        this.starts = starts;
         this.timers = timers;
     }
 
@@ -189,10 +190,9 @@ final class ShareHeartbeats {
                     .map(PartitionStateData::partition)
                     .collect(Collectors.toSet());
             partitions.put(topic.topicId(), indexes);
-            long startOffset = starts.of(image.get(), groupId, topic.topicId(), indexes);
             for (PartitionStateData partition : topic.partitions()) {
                 var key = SharePartitionKey.getInstance(groupId, topic.topicId(), partition.partition());
-                created.add(states.get().create(key, partition.stateEpoch(), startOffset));
+                created.add(states.get().create(key, partition.stateEpoch(), starts.of(image.get(), key, indexes)));
             }
         }
         return Results.ofAll(created)

@@ -7,6 +7,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Decides where a new share partition starts. `latest` means the end of the log at the first fetch. For a partition
 /// that appears while the group is subscribed to its topic, that would skip the records that were produced in between,
@@ -17,16 +19,17 @@ public final class StartOffsets {
 
     private static final int MAX_SUBSCRIPTIONS = 10_000;
 
-    /// Hashes, so that long names take no memory.
+    /// Hashes, so that long names take no memory. `String.hashCode` collides for names as similar as `aP` and `b1`.
     private record Subscription(int groupId, int topic) {
         Subscription(String groupId, String topic) {
-            this(groupId.hashCode(), topic.hashCode());
+            this(Utils.murmur2(Utils.utf8(groupId)), Utils.murmur2(Utils.utf8(topic)));
         }
     }
 
     /// @param topicId zero while the topic does not exist
     /// @param appeared whether the topic was created during the subscription
-    private record Seen(Uuid topicId, boolean appeared) {}
+    /// @param partitionsAtReset the topic's partition count at the last reset of its offsets, or 0
+    private record Seen(Uuid topicId, boolean appeared, int partitionsAtReset) {}
 
     /// The least recently seen first.
     private final SequencedMap<Subscription, Seen> subscriptions = new LinkedHashMap<>();
@@ -37,23 +40,35 @@ public final class StartOffsets {
     public synchronized void onHeartbeat(ClusterImage image, String groupId, String topic, boolean hadMembers) {
         Subscription subscription = new Subscription(groupId, topic);
         Uuid topicId = image.topic(topic).map(TopicImage::id).orElse(Uuid.ZERO_UUID);
-        Seen before = hadMembers ? subscriptions.get(subscription) : null;
-        boolean appeared =
-                before != null && (before.appeared() || !before.topicId().equals(topicId));
-        subscriptions.putLast(subscription, new Seen(topicId, appeared));
+        Seen before = subscriptions.getOrDefault(subscription, new Seen(topicId, false, 0));
+        boolean replaced = !before.topicId().equals(topicId);
+        boolean appeared = hadMembers && (before.appeared() || replaced);
+        remember(subscription, new Seen(topicId, appeared, replaced ? 0 : before.partitionsAtReset()));
+    }
+
+    /// The group's offsets were reset in some partitions of `topic`. The others are not new, even if they have no
+    /// state yet.
+    public synchronized void onReset(String groupId, TopicImage topic) {
+        remember(
+                new Subscription(groupId, topic.name()),
+                new Seen(topic.id(), false, topic.partitions().size()));
+    }
+
+    private void remember(Subscription subscription, Seen seen) {
+        subscriptions.putLast(subscription, seen);
         if (subscriptions.size() > MAX_SUBSCRIPTIONS) subscriptions.pollFirstEntry();
     }
 
-    /// @param partitions those of the topic that the group has no state for. If partition 0 is not among them, they
-    ///     were added to a topic that the group reads already.
-    public synchronized long of(ClusterImage image, String groupId, Uuid topicId, Set<Integer> partitions) {
-        String reset = image.configOf(new ConfigResource(ConfigResource.Type.GROUP, groupId))
+    /// @param stateless the partitions of the topic that the group has no state for, including that of `key`. If
+    ///     partition 0 is not among them, the group reads the topic already.
+    public synchronized long of(ClusterImage image, SharePartitionKey key, Set<Integer> stateless) {
+        String reset = image.configOf(new ConfigResource(ConfigResource.Type.GROUP, key.groupId()))
                 .getOrDefault("share.auto.offset.reset", "latest");
         if (!reset.strip().equalsIgnoreCase("latest")) return BY_SETTING;
-        boolean appeared = image.topic(topicId)
-                .map(topic -> subscriptions.get(new Subscription(groupId, topic.name())))
-                .filter(Seen::appeared)
-                .isPresent();
-        return appeared || !partitions.contains(0) ? 0 : BY_SETTING;
+        Seen seen = image.topic(key.topicId())
+                .map(topic -> subscriptions.get(new Subscription(key.groupId(), topic.name())))
+                .orElse(new Seen(key.topicId(), false, 0));
+        boolean added = !stateless.contains(0) && key.partition() >= seen.partitionsAtReset();
+        return seen.appeared() || added ? 0 : BY_SETTING;
     }
 }

@@ -150,6 +150,19 @@ class ShareGroupApisTest {
     }
 
     @Test
+    void aPartitionThatAResetLeavesOutStartsByTheSettingUnlessItIsAddedAfterwards() {
+        // Given
+        assertThat(reset(0, 30).errorCode()).isZero();
+        PartitionImage like =
+                server.metadata.image().topic(orders).orElseThrow().partitions().getFirst();
+        server.metadata.apply(new Command.AddPartitions(orders, 2, List.of(like)));
+        // When
+        beatUntilAssigned(heartbeat(joining("a", "orders")), 3);
+        // Then
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, 30L, 1, -1L, 2, 0L));
+    }
+
+    @Test
     void aTopicThatAMemberWaitsForStartsAtItsFirstRecord() {
         // Given
         var waiting = heartbeat(joining("a", "later"));
