@@ -48,6 +48,9 @@ final class LogDump implements Callable<Integer> {
             description = "Also print each record.")
     private boolean records;
 
+    @Option(names = "--share-state", description = "Also print each record, and decode those of __share_group_state.")
+    private boolean shareState;
+
     @Override
     public Integer call() {
         boolean intact = true;
@@ -73,7 +76,7 @@ final class LogDump implements Callable<Integer> {
             if (name.endsWith(".index")) {
                 return IndexDump.ofOffsets(file, output);
             }
-            return new SegmentDump(file, output, records).run();
+            return new SegmentDump(file, output, records || shareState, shareState).run();
         } catch (NoSuchFileException e) {
             throw new Failure("file " + file + " does not exist", e);
         } catch (IOException e) {

@@ -2,6 +2,8 @@ package io.chronik.cli.segment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.Json;
+import io.chronik.queues.state.DecodedStateRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
@@ -19,12 +22,17 @@ import org.jspecify.annotations.Nullable;
 final class RecordDump {
     private RecordDump() {}
 
-    static String text(Record record, RecordBatch batch) {
+    static String text(Record record, RecordBatch batch, Optional<DecodedStateRecord> shareState) {
         StringBuilder line = new StringBuilder();
         line.append("offset ").append(record.offset());
         line.append("  timestamp ").append(record.timestamp());
         if (batch.isControlBatch()) {
             return line.append("  control ").append(controlType(record)).toString();
+        }
+        if (shareState.isPresent()) {
+            return line.append("  share-state ")
+                    .append(Json.line(shareState.get()))
+                    .toString();
         }
         line.append("  key ").append(shown(record.hasKey() ? record.key() : null));
         line.append("  value ").append(shown(record.hasValue() ? record.value() : null));
@@ -35,7 +43,7 @@ final class RecordDump {
         return line.toString();
     }
 
-    static Map<String, Object> json(Record record, RecordBatch batch) {
+    static Map<String, Object> json(Record record, RecordBatch batch, Optional<DecodedStateRecord> shareState) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("type", "record");
         fields.put("offset", record.offset());
@@ -53,6 +61,7 @@ final class RecordDump {
             headers.add(one);
         }
         fields.put("headers", headers);
+        shareState.ifPresent(decoded -> fields.put("shareState", decoded));
         return fields;
     }
 

@@ -2,6 +2,7 @@ package io.chronik.cli.segment;
 
 import io.chronik.admin.Json;
 import io.chronik.cli.output.Output;
+import io.chronik.queues.state.DecodedStateRecord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -39,14 +40,16 @@ final class SegmentDump {
     private final Path file;
     private final Output output;
     private final boolean records;
+    private final boolean shareState;
     private long batchCount;
     private long recordCount;
     private boolean intact = true;
 
-    SegmentDump(Path file, Output output, boolean records) {
+    SegmentDump(Path file, Output output, boolean records, boolean shareState) {
         this.file = file;
         this.output = output;
         this.records = records;
+        this.shareState = shareState;
     }
 
     /// Returns whether the whole file is intact.
@@ -126,10 +129,12 @@ final class SegmentDump {
         try {
             for (Record record : batch) {
                 record.ensureValid();
+                Optional<DecodedStateRecord> state =
+                        shareState ? DecodedStateRecord.of(record.key(), record.value()) : Optional.empty();
                 if (output.isJson()) {
-                    line(RecordDump.json(record, batch));
+                    line(RecordDump.json(record, batch, state));
                 } else {
-                    output.out().println("  " + RecordDump.text(record, batch));
+                    output.out().println("  " + RecordDump.text(record, batch, state));
                 }
             }
         } catch (RuntimeException e) {

@@ -80,6 +80,23 @@ class LogDumpTest {
     }
 
     @Test
+    void shareStateIsDecodedAndOtherRecordsAreShownAsTheyAre() throws IOException {
+        // Given a tombstone for partition 7 of group "g": type, group, topic id, partition
+        ByteBuffer key =
+                ByteBuffer.allocate(25).putShort((short) 0).putShort((short) 1).put((byte) 'g');
+        key.putLong(1).putLong(1).putInt(7);
+        var tombstone = MemoryRecords.withRecords(103L, Compression.NONE, 3, new SimpleRecord(key.array(), null));
+        Files.write(segment, bytes(tombstone), StandardOpenOption.APPEND);
+
+        // When
+        Run run = dump("--share-state", segment.toString());
+
+        // Then
+        assertThat(run.exitCode).isZero();
+        assertThat(run.out).contains("key \"x\"", "{\"kind\":\"tombstone\",\"group\":\"g\"", "\"partition\":7");
+    }
+
+    @Test
     void jsonHasALinePerBatchAndASummary() {
         Run run = dump("-o", "json", segment.toString());
         assertThat(run.out.lines())
