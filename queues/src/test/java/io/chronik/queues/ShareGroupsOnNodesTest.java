@@ -68,6 +68,20 @@ class ShareGroupsOnNodesTest {
     }
 
     @Test
+    void aResetToANegativeOffsetDeliversFromTheStart(@TempDir Path directory) {
+        try (QueueCluster cluster = new QueueCluster(directory, 1)) {
+            cluster.createQueue("jobs", List.of(1));
+            cluster.produce("jobs", 1, 1);
+
+            AdminResults.await(cluster.admin
+                    .alterShareGroupOffsets("jobs", Map.of(new TopicPartition("jobs", 0), Long.MIN_VALUE))
+                    .all());
+
+            assertThat(firstOffset(cluster, "jobs")).isZero();
+        }
+    }
+
+    @Test
     void pruningFreesTheDisksOfLeaderAndFollower(@TempDir Path directory) throws IOException {
         try (QueueCluster cluster = new QueueCluster(
                 directory,

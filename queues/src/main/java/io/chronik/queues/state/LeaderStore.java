@@ -46,8 +46,9 @@ final class LeaderStore implements StateStore {
                 .map(range -> new StoredRange(
                         range.firstOffset(), range.lastOffset(), range.deliveryState(), range.deliveryCount()))
                 .toList();
-        return new Read(
-                result.stateEpoch(), new StoredState(result.startOffset(), ranges, StateTags.extensionOf(result)));
+        // A reset may name any offset. One before the start of the log means the start.
+        long startOffset = result.startOffset() < StoredState.NO_START_OFFSET ? 0 : result.startOffset();
+        return new Read(result.stateEpoch(), new StoredState(startOffset, ranges, StateTags.extensionOf(result)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.chronik.queues.state;
 
 import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
@@ -34,6 +35,7 @@ public final class ShareStates implements StateStore {
                 cluster.metadata(),
                 cluster.coordinators(),
                 cluster.peers(),
+                cluster.memory().pool(MemoryKind.QUEUES),
                 cluster.node().lanes().lane("share-state")));
     }
 

@@ -55,6 +55,10 @@ final class StateClient {
     /// @param request makes the request of one attempt, given the leader epoch of the coordinator that it goes to
     <P, R> CompletableFuture<R> call(
             StateApi<P, R> api, SharePartitionKey key, long patienceMs, IntFunction<P> request) {
+        // Another node would never give a result for it, and the call would be repeated without end.
+        if (!StateRecords.canStore(key.groupId()))
+            return CompletableFuture.failedFuture(
+                    Errors.GROUP_ID_NOT_FOUND.exception("The group id is empty or too long."));
         return topic.ready().thenCompose(_ -> {
             Call<P, R> call = new Call<>(api, key, request, new CompletableFuture<>());
             Lane.Timer patience = timers.after(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Handles the share coordinator's five APIs. Results are in the order of the request.
@@ -29,9 +28,8 @@ record StateHandler(CoordinatorTopic topic, Coordinator<StateShards> coordinator
                 || request.topics().stream()
                         .anyMatch(asked -> asked.partitions().isEmpty());
         if (incomplete) return CompletableFuture.completedFuture(api.response(List.of())); // As Kafka does.
-        if (request.groupId().length() > Short.MAX_VALUE / 3 && Utils.utf8Length(request.groupId()) > Short.MAX_VALUE) {
+        if (!StateRecords.canStore(request.groupId()))
             throw new InvalidRequestException("The group id is too long to be stored.");
-        }
         return topic.ready().thenCompose(_ -> {
             StateShards shards = coordinator.shards();
             List<CompletableFuture<StateApi.OfTopic<R>>> topics = new ArrayList<>();

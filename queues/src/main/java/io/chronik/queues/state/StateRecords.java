@@ -8,6 +8,7 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.share.ShardStates;
@@ -31,12 +32,15 @@ import org.slf4j.helpers.NOPLogger;
 ///
 /// All of it is rolled back together when a write fails. Used by one thread at a time.
 final class StateRecords {
+    private static final int RANGE_BYTES = 40;
+
     /// @param snapshotOffset no record before it is needed for this share partition
-    private record Entry(long snapshotOffset, StateExtension extension) {}
+    private record Entry(long snapshotOffset, StateExtension extension, long heapBytes) {}
 
     private final ShareCoordinatorShard library;
     private final TimelineHashMap<SharePartitionKey, Entry> entries;
     private final TimelineLong endOffset;
+    private final TimelineLong heapBytes;
 
     StateRecords(
             ShareCoordinatorConfig config,
@@ -53,7 +57,9 @@ final class StateRecords {
                 .build();
         this.entries = new TimelineHashMap<>(snapshots, 0);
         this.endOffset = new TimelineLong(snapshots);
+        this.heapBytes = new TimelineLong(snapshots);
         endOffset.set(0);
+        heapBytes.set(0);
     }
 
     /// Kafka's shard logs an error for each request that it rejects, such as a former leader's. The response says as
@@ -63,6 +69,11 @@ final class StateRecords {
         public Logger logger(Class<?> type) {
             return NOPLogger.NOP_LOGGER;
         }
+    }
+
+    /// A group id can outgrow its request when invalid UTF-8 in it is replaced.
+    static boolean canStore(String groupId) {
+        return !groupId.isEmpty() && Utils.utf8Length(groupId) <= Short.MAX_VALUE;
     }
 
     ShareCoordinatorShard library() {
@@ -77,17 +88,32 @@ final class StateRecords {
         if (record.key() instanceof ShareSnapshotKey stored) {
             SharePartitionKey key =
                     SharePartitionKey.getInstance(stored.groupId(), stored.topicId(), stored.partition());
-            if (value == null) entries.remove(key);
-            else entries.put(key, new Entry(offset, extension));
-        } else if (record.key() instanceof ShareUpdateKey stored && !extension.isNone()) {
+            if (value == null) uncount(entries.remove(key));
+            else put(key, offset, extension);
+        } else if (record.key() instanceof ShareUpdateKey stored) {
             SharePartitionKey key =
                     SharePartitionKey.getInstance(stored.groupId(), stored.topicId(), stored.partition());
             // Without an entry, the snapshot before this update has been pruned, and a later one follows.
             Entry entry = entries.get(key);
             if (entry != null)
-                entries.put(
-                        key, new Entry(entry.snapshotOffset(), entry.extension().merge(extension)));
+                put(key, entry.snapshotOffset(), entry.extension().merge(extension));
         }
+    }
+
+    private void put(SharePartitionKey key, long snapshotOffset, StateExtension extension) {
+        long rangeCount = requireNonNull(stateOf(key)).stateBatches().size();
+        Entry entry = new Entry(snapshotOffset, extension, RANGE_BYTES * rangeCount + extension.heapBytes());
+        uncount(entries.put(key, entry));
+        heapBytes.set(heapBytes.get() + entry.heapBytes());
+    }
+
+    private void uncount(@Nullable Entry replaced) {
+        if (replaced != null) heapBytes.set(heapBytes.get() - replaced.heapBytes());
+    }
+
+    /// An estimate for the ranges and extensions. The fixed part of a state is counted with its group.
+    long heapBytes() {
+        return heapBytes.get();
     }
 
     /// A copy.

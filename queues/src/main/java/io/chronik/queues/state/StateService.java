@@ -1,6 +1,7 @@
 package io.chronik.queues.state;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.server.api.ApiHandler;
@@ -32,6 +33,7 @@ record StateService(
             MetadataService metadata,
             Coordinators coordinators,
             PeerNetwork peers,
+            MemoryPool memory,
             Lane lane) {}
 
     static StateService onThreads(Context node) {
@@ -49,8 +51,8 @@ record StateService(
                 settings.stateTopic(),
                 node.coordinators().log(),
                 threads,
-                ports ->
-                        new StateShards(node.nodeId(), ports, settings, topics, runtime.apply(settings, ports.time())));
+                ports -> new StateShards(
+                        node.nodeId(), ports, settings, topics, node.memory(), runtime.apply(settings, ports.time())));
         CoordinatorTopic topic = node.coordinators().topic(CoordinatorType.SHARE);
         PeerCalls remote = new PeerCalls(node.peers(), node.lane());
         StateClient client = new StateClient(node.nodeId(), node.metadata(), topic, coordinator, remote, node.lane());

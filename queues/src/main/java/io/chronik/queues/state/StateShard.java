@@ -2,6 +2,7 @@ package io.chronik.queues.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,28 +40,47 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     private final KnownTopics topics;
     private final Pruning pruning;
     private final Time time;
+    private final MemoryPool memory;
+    /// A load that is abandoned may replay records after [#onUnloaded], so only a loaded shard is counted.
+    private boolean loaded;
 
-    StateShard(StateRecords states, CallOrder order, KnownTopics topics, Pruning pruning, Time time) {
+    private long countedBytes;
+
+    StateShard(
+            StateRecords states, CallOrder order, KnownTopics topics, Pruning pruning, Time time, MemoryPool memory) {
         this.states = states;
         this.order = order;
         this.topics = topics;
         this.pruning = pruning;
         this.time = time;
+        this.memory = memory;
     }
 
     @Override
     public void onLoaded(CoordinatorMetadataImage unused) {
         states.library().onLoaded(topics);
+        loaded = true;
+        countMemory();
     }
 
     @Override
     public void onUnloaded() {
         states.library().onUnloaded();
+        loaded = false;
+        countMemory();
     }
 
     @Override
     public void replay(long offset, long producerId, short producerEpoch, CoordinatorRecord record) {
         states.replay(offset, record);
+        countMemory();
+    }
+
+    /// After a rollback, the count is corrected by the next record.
+    private void countMemory() {
+        long bytes = loaded ? states.heapBytes() : 0;
+        memory.add(bytes - countedBytes);
+        countedBytes = bytes;
     }
 
     Pruning pruning() {
@@ -174,8 +194,8 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     }
 
     private static ApiException uninitialized(SharePartitionKey key) {
-        return Errors.GROUP_ID_NOT_FOUND.exception(
-                "The share group has no state for partition " + key.partition() + " of this topic.");
+        return Errors.GROUP_ID_NOT_FOUND.exception("The share group has no state for partition " + key.partition()
+                + " of this topic. If the state was lost, stop the group's consumers and run `chronik group reset`.");
     }
 
     private static <R> CoordinatorResult<R, CoordinatorRecord> resultOf(

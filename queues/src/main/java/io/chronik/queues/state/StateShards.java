@@ -2,6 +2,7 @@ package io.chronik.queues.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
@@ -39,16 +40,24 @@ final class StateShards implements CoordinatorShards {
     private final ShardPorts ports;
     private final CoordinatorSettings settings;
     private final KnownTopics topics;
+    private final MemoryPool memory;
     private final CoordinatorRuntime<StateShard, CoordinatorRecord> runtime;
     /// By partition. It outlives a shard that the runtime loads again within a leader epoch.
     private final Map<Integer, CallOrder> orders = new ConcurrentHashMap<>();
     private volatile int cachedBufferBytes;
 
-    StateShards(int nodeId, ShardPorts ports, CoordinatorSettings settings, KnownTopics topics, StateRuntime threads) {
+    StateShards(
+            int nodeId,
+            ShardPorts ports,
+            CoordinatorSettings settings,
+            KnownTopics topics,
+            MemoryPool memory,
+            StateRuntime threads) {
         this.nodeId = nodeId;
         this.ports = ports;
         this.settings = settings;
         this.topics = topics;
+        this.memory = memory;
         this.runtime = threads.build(ports, settings.library(), () -> cachedBufferBytes, this::shard);
         scheduleSweep();
     }
@@ -58,7 +67,8 @@ final class StateShards implements CoordinatorShards {
                 () -> prune(partition, write(partition, shard -> shard.pruning().snapshotsBehind()));
         Pruning pruning = new Pruning(
                 states, ports.time(), settings.library().shareCoordinatorColdPartitionSnapshotIntervalMs(), onGrown);
-        return new StateShard(states, requireNonNull(orders.get(partition.partition())), topics, pruning, ports.time());
+        CallOrder order = requireNonNull(orders.get(partition.partition()));
+        return new StateShard(states, order, topics, pruning, ports.time(), memory);
     }
 
     /// The partition of the state topic that holds `key`.

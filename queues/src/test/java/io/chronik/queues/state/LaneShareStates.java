@@ -2,6 +2,8 @@ package io.chronik.queues.state;
 
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.LaneThreads;
@@ -32,12 +34,13 @@ public final class LaneShareStates {
             PeerNetwork peers,
             Supplier<Lane> lanes,
             Lane loads) {
+        MemoryPool memory = MemoryPool.unlimited(MemoryKind.QUEUES);
         return ShareStates.register(
                 apis,
                 coordinators,
                 metadata,
                 new Lazy<>(() -> service(
-                        new StateService.Context(nodeId, settings, metadata, coordinators, peers, lanes.get()),
+                        new StateService.Context(nodeId, settings, metadata, coordinators, peers, memory, lanes.get()),
                         lanes,
                         loads)));
     }

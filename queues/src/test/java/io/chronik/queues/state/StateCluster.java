@@ -3,6 +3,8 @@ package io.chronik.queues.state;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.metadata.Command;
@@ -47,6 +49,8 @@ final class StateCluster implements PeerNetwork {
     final VirtualLanes lanes = new VirtualLanes();
     final InMemoryCoordinatorLog log = new InMemoryCoordinatorLog();
     final InMemoryMetadata metadata = new InMemoryMetadata();
+    /// Of all nodes together.
+    final MemoryPool memory = MemoryPool.unlimited(MemoryKind.QUEUES);
     /// Each delivers one request that is on its way.
     final List<Runnable> held = new ArrayList<>();
     boolean holdsRequests;
@@ -69,7 +73,7 @@ final class StateCluster implements PeerNetwork {
         Coordinators coordinators = new Coordinators(nodeId, metadata, _ -> log, _ -> {}, lanes.lane());
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         Lazy<StateService> service = new Lazy<>(() -> LaneShareStates.service(
-                new StateService.Context(nodeId, settings, metadata, coordinators, this, lanes.lane()),
+                new StateService.Context(nodeId, settings, metadata, coordinators, this, memory, lanes.lane()),
                 lanes::lane,
                 lanes.lane()));
         var _ = ShareStates.register(apis, coordinators, metadata, service);

@@ -201,6 +201,41 @@ class StateStoreTest {
     }
 
     @Test
+    void rangesAndExtensionsAreCountedByTheirCoordinatorUntilTheyAreDeleted() {
+        // Given
+        int epoch = open(0);
+        for (int i = 1; i <= 10; i++)
+            store.write(key(0), LEADER_EPOCH, epoch, Writes.backingOff(i, 2L * i))
+                    .resultNow();
+        long usedBytes = cluster.memory.usedBytes();
+        assertThat(usedBytes).isGreaterThan(stored(0).extension().heapBytes());
+        // When
+        cluster.moveCoordinatorTo(3);
+        // Then
+        assertThat(cluster.memory.usedBytes()).isEqualTo(usedBytes);
+        admin.delete(key(0)).resultNow();
+        assertThat(cluster.memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void aMissingStateNamesTheResetThatRestoresIt() {
+        assertThat(store.read(key(0), LEADER_EPOCH).exceptionNow()).hasMessageContaining("chronik group reset");
+
+        admin.reset(key(0), 7, 3).resultNow();
+
+        assertThat(stored(0)).isEqualTo(StoredState.startingAt(3));
+    }
+
+    @Test
+    void aGroupIdThatCannotBeStoredFailsAtOnce() {
+        for (String groupId : List.of("", "\uFFFD".repeat(20_000))) {
+            var read = store.read(SharePartitionKey.getInstance(groupId, StateCluster.ORDERS, 0), LEADER_EPOCH);
+
+            assertThat(errorOf(read)).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
+        }
+    }
+
+    @Test
     void aRangeThatEndsBeforeItBeginsIsRejected() {
         int epoch = open(0);
 
