@@ -149,9 +149,11 @@ class ReleasedDataTest {
             assertThat(chronik(node, "schema", "register", "s", schema.toString())
                             .err())
                     .contains(RAISE);
+            assertThat(consumeAsQueue(node).err()).contains(RAISE);
 
             page.runAsShown("finalize");
             chronik(node, "schema", "register", "s", schema.toString()).expectSuccess();
+            assertThat(consumeAsQueue(node).expectSuccess().out().lines()).hasSize(2_000);
             assertThat(page.run("upgrade status").out()).containsPattern("ROLLBACK +not possible");
             assertThat(chronik(node, "cluster", "upgrade", "finalize")
                             .expectSuccess()
@@ -162,6 +164,11 @@ class ReleasedDataTest {
                     .contains("cannot be lowered");
             page.assertEveryCommandCovered();
         }
+    }
+
+    /// Accepts all records of the sample's topic. The command fails unless that is confirmed.
+    private static Command.Result consumeAsQueue(Node node) {
+        return chronik(node, "consume", "orders", "--share", "-g", "queue", "-n", "2000", "-o", "json");
     }
 
     private static Command.Result chronik(Node node, String... arguments) {

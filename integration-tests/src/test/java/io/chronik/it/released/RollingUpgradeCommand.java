@@ -36,6 +36,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// what the other has left in a crash.
 public final class RollingUpgradeCommand {
     private static final String PASSWORD = "a password of the shop";
+    private static final String CONSUME_AS_QUEUE = "consume shop-input --share -g shop-queue -n 1";
 
     private final Path oldBuild;
     private final Path newBuild = ManualPage.launcher();
@@ -77,6 +78,7 @@ public final class RollingUpgradeCommand {
             upgrade(load);
             report(succeeds(newBuild, "cluster upgrade finalize"));
             succeeds(newBuild, "schema register shop-value " + schema());
+            succeeds(newBuild, CONSUME_AS_QUEUE);
             load.awaitProgress();
             rejectsTheOldBuild(load);
             report(load.finish());
@@ -138,7 +140,9 @@ public final class RollingUpgradeCommand {
         for (String feature : List.of(
                 "schema register shop-value " + schema(),
                 "topic alter shop-new -c chronik.value.schema.validation=id",
-                "cluster rebalance")) {
+                "cluster rebalance",
+                "group config shop-queue -c chronik.share.key.order.enable=true",
+                CONSUME_AS_QUEUE)) {
             assertThat(fails(newBuild, feature)).contains("chronik cluster upgrade finalize");
         }
     }
