@@ -54,14 +54,14 @@ final class QueueMutants {
                     "StoredRuns",
                     "if (range.notBeforeMs() == 0) return State.READY;",
                     "if (range.notBeforeMs() >= 0) return State.READY;",
-                    38L),
+                    156L),
             mutant(
                     "a new leader skips the records that were in flight",
                     "StoredRuns",
                     "if (range.firstOffset() > next) runs.add(",
                     "if (range.firstOffset() < 0) runs.add(",
                     0L),
-            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 19L),
+            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 97L),
             mutant(
                     "an acknowledgement is confirmed before it is stored",
                     "ActivePartition",
@@ -73,7 +73,7 @@ final class QueueMutants {
                     "QueueConfig",
                     "view.lastStableOffset()",
                     "view.highWatermark()",
-                    27L),
+                    45L),
             mutant(
                     "a connection that the node closes uses an attempt",
                     "ShareSession",
