@@ -43,7 +43,7 @@ class AdminChangesTest {
                 .map(ApiAuthorization::api)
                 .toList();
 
-        assertThat(audited).hasSize(24);
+        assertThat(audited).hasSize(26);
         for (ApiKeys api : audited)
             assertThat(reader(api)
                             .read(api.messageType.newRequest(), api.messageType.newResponse(), ClusterImage.EMPTY))
