@@ -113,7 +113,7 @@ class FileLogStoreTest {
         });
 
         // When
-        FileLogStore store = open(disk);
+        FileLogStore store = openOnOneThread(disk);
         List<PartitionLog> logs = new ArrayList<>();
         for (int i = 0; i < 20; i++) logs.add(store.openOrCreate(id(i), LogSettings.defaults(), 1000));
 
@@ -125,12 +125,16 @@ class FileLogStoreTest {
         assertThat(logs)
                 .allSatisfy(log -> assertThat(log.view().durableEndOffset()).isEqualTo(1));
         disk.powerCut(new Random(5));
-        FileLogStore afterPowerCut = open(disk);
+        FileLogStore afterPowerCut = openOnOneThread(disk);
         assertThat(afterPowerCut
                         .openOrCreate(id(7), LogSettings.defaults(), 1000)
                         .view()
                         .endOffset())
                 .isEqualTo(1);
+    }
+
+    private FileLogStore openOnOneThread(SimulatedDisk disk) {
+        return FileLogStore.open(disk, dataDir, LogStoreOptions.defaults(), failures::add, new OneThread(), () -> 1);
     }
 
     private void write(SimulatedDisk disk, int partition) {

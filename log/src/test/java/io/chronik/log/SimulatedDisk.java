@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 /// keeps a random part of what was not synced: some sectors of some pages, a size that may have grown without its
 /// data, the first few of the changed names. [#kill] is the end of the process alone: nothing is lost.
 ///
-/// Faults are asked for by [#faults]. One thread at a time, and deterministic.
+/// Faults are asked for by [#faults]. It is deterministic, and only the thread that created it may use it. Open a log
+/// store on it with [OneThread].
 public final class SimulatedDisk implements Disk {
     private final TreeMap<Path, Node> names = new TreeMap<>();
     private final TreeMap<Path, Node> durableNames = new TreeMap<>();
     private final List<NameChange> nameChanges = new ArrayList<>();
     private final Set<Path> locks = new HashSet<>();
+    private final Thread owner = Thread.currentThread();
+    private volatile @Nullable String otherThread;
     private Faults faults = Faults.NONE;
     private long capacityBytes = Long.MAX_VALUE;
     private long nowMs;
@@ -281,7 +284,7 @@ public final class SimulatedDisk implements Disk {
         Node node = names.get(path);
         if (node == null) {
             if (!create) throw new NoSuchFileException(path.toString());
-            faults.before(Operation.CREATE, path);
+            before(Operation.CREATE, path);
             node = new Node(false);
             change(new NameChange(parent(path), path, path, node));
         }
@@ -320,7 +323,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        faults.before(Operation.RENAME, from);
+        before(Operation.RENAME, from);
         Node node = names.get(from);
         if (node == null) throw new NoSuchFileException(from.toString());
         List<Move> moves = new ArrayList<>();
@@ -336,13 +339,13 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(Path path) throws IOException {
-        faults.before(Operation.DELETE, path);
+        before(Operation.DELETE, path);
         if (names.containsKey(path)) change(new NameChange(parent(path), path, null, null));
     }
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        faults.before(Operation.SYNC_DIRECTORY, directory);
+        before(Operation.SYNC_DIRECTORY, directory);
         // As journals do it: a change is durable only with all that came before it.
         int last = -1;
         for (int i = 0; i < nameChanges.size(); i++) {
@@ -357,7 +360,7 @@ public final class SimulatedDisk implements Disk {
             @Override
             public void sync() throws IOException {
                 try {
-                    faults.before(Operation.SYNC_FILE_SYSTEM, directory);
+                    before(Operation.SYNC_FILE_SYSTEM, directory);
                 } catch (IOException e) {
                     names.values().forEach(Node::loseChanges);
                     throw e;
@@ -375,7 +378,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public DirectWrites directWrites(Path directory) {
-        return new SimulatedDirectWrites(this, (operation, path) -> faults.before(operation, path));
+        return new SimulatedDirectWrites(this, this::before);
     }
 
     /// Holds garbage at first and after a release, so that a use of undefined content shows.
@@ -512,7 +515,7 @@ public final class SimulatedDisk implements Disk {
                 throw new IOException("No space left on device");
             }
             try {
-                faults.before(Operation.WRITE, path);
+                before(Operation.WRITE, path);
             } catch (IOException e) {
                 if (bytes.length > 1)
                     node.apply(new Change.Write(at, ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length / 2))));
@@ -524,7 +527,7 @@ public final class SimulatedDisk implements Disk {
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             check();
-            faults.before(Operation.READ, path);
+            before(Operation.READ, path);
             int count = (int) Math.max(0, Math.min(target.remaining(), node.bytes.length - position));
             if (count > 0) target.put(node.bytes, (int) position, count);
             return count;
@@ -533,7 +536,7 @@ public final class SimulatedDisk implements Disk {
         @Override
         public void truncate(long sizeBytes) throws IOException {
             check();
-            faults.before(Operation.TRUNCATE, path);
+            before(Operation.TRUNCATE, path);
             if (sizeBytes >= node.bytes.length) return;
             node.modifiedMs = nowMs;
             node.apply(new Change.Truncate((int) sizeBytes));
@@ -543,7 +546,7 @@ public final class SimulatedDisk implements Disk {
         public void sync() throws IOException {
             check();
             try {
-                faults.before(Operation.SYNC, path);
+                before(Operation.SYNC, path);
             } catch (IOException e) {
                 node.loseChanges();
                 throw e;
@@ -557,5 +560,12 @@ public final class SimulatedDisk implements Disk {
             boolean unsynced = node.writtenIn == openedIn && openedIn == generation;
             if (unsynced && names.containsValue(node)) closedUnsynced.add(path);
         }
+    }
+
+    /// A background thread would swallow the error, so the owner's next operation fails too.
+    private void before(Operation operation, Path path) throws IOException {
+        if (!Thread.currentThread().equals(owner)) otherThread = Thread.currentThread().getName();
+        if (otherThread != null) throw new AssertionError("a simulated disk was also used by the thread " + otherThread);
+        faults.before(operation, path);
     }
 }

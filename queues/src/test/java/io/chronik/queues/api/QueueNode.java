@@ -3,6 +3,7 @@ package io.chronik.queues.api;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.log.OneThread;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
@@ -95,7 +96,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     }
 
     QueueNode(Disk disk, Path directory, LogSettings logSettings) {
-        logs = FileLogStore.open(disk, directory, LogStoreOptions.defaults(), this);
+        logs = FileLogStore.open(disk, directory, LogStoreOptions.defaults(), this, new OneThread(), () -> 1);
         PartitionImage here = PartitionImage.fresh(List.of(1), List.of(1));
         image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES))
                 .apply(new Command.CreateTopic("jobs", TOPIC_ID, Collections.nCopies(2, here), new TreeMap<>()));
