@@ -56,6 +56,11 @@ class QueueSimulationTest {
     }
 
     @Test
+    void aSkippedAbortedRecordMayBeDeliveredAfterAChangeToReadUncommitted() {
+        assertThatNoException().isThrownBy(() -> QueueSimulation.run(1098));
+    }
+
+    @Test
     void aRepeatedInitializationDoesNotEraseTheState() {
         for (long seed : List.of(42L, 84L)) assertThatNoException().isThrownBy(() -> QueueSimulation.run(seed));
     }

@@ -85,6 +85,11 @@ final class ModelRecord {
         return offset >= firstOffset && offset <= lastOffset;
     }
 
+    /// Whether it was taken for aborted, and no consumer has seen it.
+    boolean isOnlySkipped() {
+        return takenForAborted && deliveries.isEmpty();
+    }
+
     /// A leader can know the outcome of a transaction from a marker that is not committed yet.
     void takeFor(Transaction outcome) {
         takenForCommitted |= outcome == Transaction.COMMITTED;

@@ -232,6 +232,9 @@ public final class QueueOracle {
     }
 
     /// Checks the present state of `tenure`, and returns what follows from its being durable.
+    ///
+    /// A new leader finds waiting records by reading the log at the group's present isolation level. After a change to
+    /// `read_uncommitted`, it also finds the aborted records between them, which were skipped before.
     private Runnable whenDurable(Tenure tenure, ObservedProcess node, int partition, long startOffset) {
         List<ModelRecord> outside = partitions.get(partition).unfinished().stream()
                 .filter(tenure::hasLeftWindow)
@@ -243,6 +246,9 @@ public final class QueueOracle {
             if (!verdicts.isDeleted(record))
                 DeliveryChecks.checkNotHeld(record, tenure, cluster.time().nowMs());
         }
+        List<ModelRecord> mayReturn = finished.stream()
+                .filter(record -> record.isOnlySkipped() && tenure.hasWaitingRecordBefore(record))
+                .toList();
         return () -> {
             if (startOffset != StoredState.NO_START_OFFSET) verdicts.onStartedBy(partition, startOffset);
             outside.forEach(record -> record.storedOutsideWindow = true);
@@ -250,7 +256,7 @@ public final class QueueOracle {
             for (ModelRecord record : finished) {
                 record.storedAsFinished = true;
                 finishedCount++;
-                finish(record, promise);
+                if (!mayReturn.contains(record)) finish(record, promise);
             }
         };
     }

@@ -50,6 +50,14 @@ final class Tenure {
         return extension.schedules().stream().noneMatch(schedule -> mayWait(record, schedule));
     }
 
+    /// Whether a backlog or a schedule begins below `record`, and so can still grow to include it.
+    boolean hasWaitingRecordBefore(ModelRecord record) {
+        return extension.backlogs().stream().anyMatch(backlog -> backlog.firstOffset() < record.offset)
+                || extension.schedules().stream()
+                        .flatMap(schedule -> schedule.regions().stream())
+                        .anyMatch(region -> region.firstOffset() < record.offset);
+    }
+
     private static boolean mayWait(ModelRecord record, StoredSchedule schedule) {
         long dueMs = record.content.dueMs();
         boolean afterCursor = dueMs > schedule.cursorDueMs()
