@@ -1,8 +1,11 @@
 package io.chronik.admin;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -62,6 +65,19 @@ public final class NotFound {
     /// succeeded.
     public static boolean isErrorResponse(@Nullable Throwable error) {
         return error instanceof ApiException && !(error instanceof org.apache.kafka.common.errors.TimeoutException);
+    }
+
+    /// Waits for the results of `names`, and omits those for which the cluster responded with an error.
+    public static <T> List<T> awaitFound(Collection<String> names, Map<String, ? extends Future<T>> results) {
+        List<T> found = new ArrayList<>();
+        for (String name : names) {
+            try {
+                found.add(AdminResults.await(AdminResults.resultFor(name, results)));
+            } catch (Failure e) {
+                if (!isErrorResponse(e.getCause())) throw e;
+            }
+        }
+        return found;
     }
 
     public static Failure node(int id, Collection<Node> nodes) {

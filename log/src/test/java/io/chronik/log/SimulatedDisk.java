@@ -564,8 +564,10 @@ public final class SimulatedDisk implements Disk {
 
     /// A background thread would swallow the error, so the owner's next operation fails too.
     private void before(Operation operation, Path path) throws IOException {
-        if (!Thread.currentThread().equals(owner)) otherThread = Thread.currentThread().getName();
-        if (otherThread != null) throw new AssertionError("a simulated disk was also used by the thread " + otherThread);
+        if (!Thread.currentThread().equals(owner))
+            otherThread = Thread.currentThread().getName();
+        if (otherThread != null)
+            throw new AssertionError("a simulated disk was also used by the thread " + otherThread);
         faults.before(operation, path);
     }
 }

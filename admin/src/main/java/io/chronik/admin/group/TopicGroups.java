@@ -1,9 +1,7 @@
 package io.chronik.admin.group;
 
 import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.NotFound;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -37,16 +35,7 @@ public final class TopicGroups {
 
     /// Omits a group that was just deleted, or that the user may list but not describe.
     public static List<ConsumerGroupDescription> describe(Admin admin, Collection<String> names) {
-        var results = GroupDescriptions.of(admin, names);
-        List<ConsumerGroupDescription> groups = new ArrayList<>();
-        for (String name : names) {
-            try {
-                groups.add(AdminResults.await(AdminResults.resultFor(name, results)));
-            } catch (Failure e) {
-                if (!NotFound.isErrorResponse(e.getCause())) throw e;
-            }
-        }
-        return groups;
+        return NotFound.awaitFound(names, GroupDescriptions.of(admin, names));
     }
 
     /// The groups that have a committed offset or an assigned partition in the topic.

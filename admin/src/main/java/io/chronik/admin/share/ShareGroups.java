@@ -3,7 +3,6 @@ package io.chronik.admin.share;
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NotFound;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -54,15 +53,6 @@ public final class ShareGroups {
 
     /// Omits a group that was just deleted, or that the user may list but not describe.
     public static List<ShareGroupDescription> describe(Admin admin, Collection<String> names) {
-        var results = admin.describeShareGroups(names).describedGroups();
-        List<ShareGroupDescription> groups = new ArrayList<>();
-        for (String name : names) {
-            try {
-                groups.add(AdminResults.await(AdminResults.resultFor(name, results)));
-            } catch (Failure e) {
-                if (!NotFound.isErrorResponse(e.getCause())) throw e;
-            }
-        }
-        return groups;
+        return NotFound.awaitFound(names, admin.describeShareGroups(names).describedGroups());
     }
 }

@@ -3,12 +3,12 @@ package io.chronik.queues.api;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.OneThread;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.ManualSyncer;
+import io.chronik.log.OneThread;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;

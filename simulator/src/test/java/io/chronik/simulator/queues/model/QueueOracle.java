@@ -233,8 +233,8 @@ public final class QueueOracle {
 
     /// Checks the present state of `tenure`, and returns what follows from its being durable.
     ///
-    /// A new leader finds waiting records by reading the log at the group's present isolation level. After a change to
-    /// `read_uncommitted`, it also finds the aborted records between them, which were skipped before.
+    /// A new leader finds waiting records by reading the log at the group's present isolation level. After a change
+    /// to `read_uncommitted`, it also finds the aborted records between them, which were skipped before.
     private Runnable whenDurable(Tenure tenure, ObservedProcess node, int partition, long startOffset) {
         List<ModelRecord> outside = partitions.get(partition).unfinished().stream()
                 .filter(tenure::hasLeftWindow)
