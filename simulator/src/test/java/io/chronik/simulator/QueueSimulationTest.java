@@ -61,6 +61,11 @@ class QueueSimulationTest {
     }
 
     @Test
+    void aReplicaThatIsRemovedAndAddedAgainJoinsTheIsrWithItsFiles() {
+        assertThatNoException().isThrownBy(() -> QueueSimulation.run(9758));
+    }
+
+    @Test
     void aRepeatedInitializationDoesNotEraseTheState() {
         for (long seed : List.of(42L, 84L)) assertThatNoException().isThrownBy(() -> QueueSimulation.run(seed));
     }

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,8 +63,9 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final OfflineReplicas offline;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
     private final TrashedReplicas trashed;
-    /// The replicas that have moved to the trash, until their logs are closed. A restore must not open them earlier.
-    private final Set<StoredPartition> closingForTrash = ConcurrentHashMap.newKeySet();
+    /// The removed replicas, until their logs are deleted, or closed for the trash. An earlier step that is still
+    /// waiting must not open them, even if they are assigned here again by then.
+    private final Set<StoredPartition> closing = ConcurrentHashMap.newKeySet();
 
     /// `lanes` creates a lane with the given name, and `workers` may block on the disk. `maxLagMs` is
     /// `replica.lag.time.max.ms`. `memory` provides the pools for the producers and indexes of all replicas.
@@ -195,7 +197,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             PartitionImage state = topic.partitions().get(index);
             TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
             boolean here = state.replicas().contains(nodeId);
-            Partition partition = here ? partitions.get(id) : partitions.remove(id);
+            Partition partition = here ? partitions.get(id) : remove(id);
             if (partition != null) roles.assign(partition, state, latest.links());
             if (partition == null && here) absent.add(index);
             if (partition != null && !here) steps.closed.add(partition);
@@ -206,25 +208,29 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private void delete(TopicImage topic, Steps steps) {
         formerTopics.add(topic.name());
         for (int index = 0; index < topic.partitions().size(); index++) {
-            Partition partition = partitions.remove(new TopicIdPartition(topic.id(), index, topic.name()));
+            Partition partition = remove(new TopicIdPartition(topic.id(), index, topic.name()));
             if (partition == null) continue;
-            StoredPartition stored = new StoredPartition(topic.id(), index);
-            if (trashed.isNeeded(stored, latest)) {
-                closingForTrash.add(stored);
-                steps.trashed.add(partition);
-            } else {
-                steps.closed.add(partition);
-            }
+            (trashed.isNeeded(stored(partition), latest) ? steps.trashed : steps.closed).add(partition);
             roles.end(partition);
         }
     }
 
+    /// A worker that no longer finds the replica in `partitions` finds it in `closing`.
+    private @Nullable Partition remove(TopicIdPartition id) {
+        Partition partition = partitions.get(id);
+        if (partition == null) return null;
+        closing.add(stored(partition));
+        if (partitions.remove(id, partition)) return partition;
+        closing.remove(stored(partition));
+        return null;
+    }
+
     private CompletableFuture<Void> apply(Steps steps) {
-        List<CompletableFuture<Void>> closing = new ArrayList<>();
-        for (Partition partition : steps.closed) closing.add(delete(partition));
-        for (Partition partition : steps.trashed) closing.add(closeForTrash(partition));
+        List<CompletableFuture<Void>> removals = new ArrayList<>();
+        for (Partition partition : steps.closed) removals.add(delete(partition));
+        for (Partition partition : steps.trashed) removals.add(closeForTrash(partition));
         // Delete first, because the same directory may be opened again.
-        return allOf(closing).thenComposeAsync(_ -> openAndConfigure(steps), workers);
+        return allOf(removals).thenComposeAsync(_ -> openAndConfigure(steps), workers);
     }
 
     private CompletableFuture<Void> openAndConfigure(Steps steps) {
@@ -276,11 +282,11 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     }
 
     /// Those of `indexes` that are closed, with their directories in place. A replica that is still closing is opened
-    /// by the later step of its restore.
+    /// by the later step that restores it or assigns it again.
     private List<Integer> readyToOpen(TopicImage topic, List<Integer> indexes, ClusterImage image) {
         List<Integer> closed = indexes.stream()
                 .filter(index -> !partitions.containsKey(new TopicIdPartition(topic.id(), index, topic.name())))
-                .filter(index -> !closingForTrash.contains(new StoredPartition(topic.id(), index)))
+                .filter(index -> !closing.contains(new StoredPartition(topic.id(), index)))
                 .toList();
         try {
             trashed.beforeOpening(topic, closed, image);
@@ -341,7 +347,6 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     /// Completes when the replica's files are deleted, or deleting them has failed.
     private CompletableFuture<Void> delete(Partition partition) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
         PartitionMaintenance.onLane(
                 partition, "could not delete the files of a removed replica; the next start quarantines them", () -> {
                     partition.delete();
@@ -349,19 +354,22 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                     if (latest.topic(partition.id().topicId()).isEmpty()) store.dropHighWatermark(partition.id());
                     else store.forgetHighWatermark(partition.id());
                 });
-        partition.lane().execute(() -> done.complete(null));
-        return done;
+        return endClosing(partition);
     }
 
     /// Completes when the replica's log is closed. Its high watermark stays, so that a restore notices lost files.
     private CompletableFuture<Void> closeForTrash(Partition partition) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
         PartitionMaintenance.onLane(partition, "the log of a deleted topic did not close cleanly", () -> {
             store.noteHighWatermark(partition.id(), partition.view().highWatermark());
             partition.close();
         });
+        return endClosing(partition);
+    }
+
+    private CompletableFuture<Void> endClosing(Partition partition) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
         partition.lane().execute(() -> {
-            closingForTrash.remove(stored(partition));
+            closing.remove(stored(partition));
             done.complete(null);
         });
         return done;
@@ -446,10 +454,10 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     /// Like [#close()], but asynchronous.
     public CompletableFuture<Void> closeAll() {
-        List<CompletableFuture<Void>> closing = new ArrayList<>();
+        List<CompletableFuture<Void>> closes = new ArrayList<>();
         for (Partition partition : partitions.values()) {
             CompletableFuture<Void> closed = new CompletableFuture<>();
-            closing.add(closed);
+            closes.add(closed);
             workers.execute(() -> partition.lane().execute(() -> {
                 try {
                     partition.close();
@@ -460,6 +468,6 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             }));
         }
         maintenance.writeHighWatermarks();
-        return allOf(closing).thenRun(partitions::clear);
+        return allOf(closes).thenRun(partitions::clear);
     }
 }

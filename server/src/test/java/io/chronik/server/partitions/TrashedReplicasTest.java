@@ -3,108 +3,41 @@ package io.chronik.server.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.base.MemoryPool;
-import io.chronik.log.FileLogStore;
-import io.chronik.log.config.LogSettings;
-import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.file.PartitionDirectory;
-import io.chronik.log.sync.DiskSyncer;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
-import io.chronik.replication.PartitionView;
-import io.chronik.server.lane.Lanes;
 import io.chronik.server.trash.RestoredTransactions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real logs in a real directory, while their topic is deleted and restored.
-class TrashedReplicasTest implements DiskSyncer.Listener, TopicSettingsSource {
-    private static final int SELF = 1;
+class TrashedReplicasTest extends OneRegistry {
     private static final long PRODUCER = 7;
     private static final long ABORT_AFTER_MS = 1_000;
-    private static final TopicIdPartition ORDERS = new TopicIdPartition(new Uuid(1, 1), 0, "orders");
 
-    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    private final Lanes lanes = new Lanes((_, failure) -> failures.add(failure));
-    private final Path directory;
-    private final FileLogStore store;
-    private final PartitionRegistry registry;
-    private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile long nowMs;
 
     TrashedReplicasTest(@TempDir Path dataDir) {
-        directory = dataDir.resolve("partitions").resolve(ORDERS.topicId() + "-0");
-        store = FileLogStore.open(new FileDisk(), dataDir, LogStoreOptions.defaults(), this);
-        registry = new PartitionRegistry(
-                SELF,
-                store,
-                lanes::lane,
-                lanes.workers(),
-                System::currentTimeMillis,
-                this,
-                new NoPeers(),
-                10_000,
-                MemoryPool::unlimited);
+        super(dataDir);
         registry.addLeadershipListener(new RestoredTransactions(() -> image, () -> nowMs, ABORT_AFTER_MS));
-    }
-
-    @Override
-    public LogSettings logSettings(ClusterImage of, String topic) {
-        return LogSettings.defaults();
-    }
-
-    @Override
-    public int minInSyncReplicas(ClusterImage of, String topic) {
-        return 1;
-    }
-
-    @Override
-    public void onSyncFailed(Throwable cause) {
-        failures.add(cause);
-    }
-
-    @Override
-    public void onGroupCommit(int clients, long bytes, long durationNs) {}
-
-    @AfterEach
-    void stop() {
-        registry.close();
-        store.close();
-        lanes.close();
-        assertThat(failures).isEmpty();
-    }
-
-    private void publish(Command... commands) {
-        ImageDelta.Builder changes = new ImageDelta.Builder(image);
-        Stream.of(commands).forEach(changes::apply);
-        ImageDelta delta = changes.at(image.appliedIndex() + 1);
-        image = delta.after();
-        registry.onImage(delta);
-        registry.settled().join();
     }
 
     private void trashWithAnOpenTransaction() {
@@ -127,10 +60,6 @@ class TrashedReplicasTest implements DiskSyncer.Listener, TopicSettingsSource {
         publish(
                 new TrashCommand.SetTrashedPartitions(ORDERS.topicId(), 0, List.of(state)),
                 new TrashCommand.RestoreTopic(ORDERS.topicId(), as.topicId(), as.topic(), new TreeMap<>()));
-    }
-
-    private PartitionView view(TopicIdPartition id) {
-        return registry.find(id).orElseThrow().view();
     }
 
     @Test
