@@ -88,8 +88,7 @@ class ShareGroupsOnNodesTest {
                 2,
                 "share.coordinator.state.topic.segment.bytes=" + SEGMENT_BYTES,
                 "share.coordinator.state.topic.prune.interval.ms=100",
-                "share.coordinator.cold.partition.snapshot.interval.ms=100",
-                "log.retention.check.interval.ms=100")) {
+                "share.coordinator.cold.partition.snapshot.interval.ms=100")) {
             // Given
             Uuid jobs = cluster.createQueue("jobs", List.of(1));
             TopicImage state = cluster.node(1)

@@ -9,6 +9,7 @@ import io.chronik.replication.PartitionView;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,16 @@ public final class PartitionMaintenance {
     public void deleteOldSegments() {
         if (guard.appliesRetention(partitions)) return;
         for (Partition partition : partitions) deleteOldSegments(partition, Long.MAX_VALUE);
+    }
+
+    /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
+    /// retention check, and a busy queue writes hundreds of MB in that time.
+    public void deletePrunedSegments() {
+        for (Partition partition : partitions) {
+            if (!partition.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) continue;
+            long startOffset = partition.view().log().startOffset();
+            if (startOffset > 0) deleteOldSegments(partition, startOffset);
+        }
     }
 
     /// Applies retention to one partition, but keeps all records from `keptOffset` on.

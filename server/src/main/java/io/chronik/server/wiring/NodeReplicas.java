@@ -18,6 +18,7 @@ record NodeReplicas(
     private static final long LOST_REPLICAS_MS = 2_000;
     private static final long COMPACTION_CHECK_MS = 15_000;
     private static final long LATE_TRANSACTIONS_MS = 30_000;
+    private static final long PRUNED_SEGMENTS_MS = 5_000;
     private static final long IDLE_PRODUCERS_MS = 30_000;
     private static final long QUARANTINE_CHECK_MS = 3_600_000;
 
@@ -69,6 +70,7 @@ record NodeReplicas(
         Lanes lanes = resources.lanes();
         PartitionMaintenance maintenance = registry.maintenance();
         lanes.every(config.storage().retentionCheckMs(), maintenance::deleteOldSegments);
+        lanes.every(PRUNED_SEGMENTS_MS, maintenance::deletePrunedSegments);
         lanes.every(HIGH_WATERMARKS_MS, maintenance::writeHighWatermarks);
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
         lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
