@@ -24,6 +24,7 @@
     <module>coordinators</module>
     <module>schemas</module>
     <module>admin</module>
+    <module>objectstore</module>
     <module>server</module>
     <module>groups</module>
     <module>transactions</module>
@@ -32,6 +33,7 @@
     <module>links</module>
     <module>queues</module>
     <module>telemetry</module>
+    <module>tiers</module>
     <module>console</module>
     <module>junit</module>
     <module>simulator</module>
@@ -90,6 +92,10 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>

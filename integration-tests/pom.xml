@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>test</scope></dependency>

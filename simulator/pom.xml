@@ -34,6 +34,9 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>

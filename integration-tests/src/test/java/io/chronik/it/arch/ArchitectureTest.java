@@ -48,6 +48,8 @@ class ArchitectureTest {
                 "links",
                 "queues",
                 "telemetry",
+                "objectstore",
+                "tiers",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
@@ -119,11 +121,15 @@ class ArchitectureTest {
         mayUse("replication", "base", "log");
         mayUse("coordinators", "base", "metadata");
         mayUse("schemas", "base");
+        mayUse("objectstore", "base");
         mayUse("admin", "base", "schemas");
         String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
         for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
             mayUse(module, core);
         }
+        mayUse(
+                "tiers",
+                Stream.concat(Stream.of(core), Stream.of("objectstore")).toArray(String[]::new));
         String[] coreAndSchemas =
                 Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
         for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
