@@ -5,14 +5,19 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
+import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /// The log of one partition: Kafka v2 record batches in offset order.
 ///
@@ -76,6 +81,23 @@ public interface PartitionLog extends AutoCloseable {
     /// While the log is a mirror, `retention.ms` and `retention.bytes` do not apply. It loses only the records below
     /// its start offset, which follows the source's.
     void setMirror(boolean mirror);
+
+    /// Tells retention how much is in the object store; null if the log is not tiered. See [LocalRetention]. A tiered
+    /// log is not compacted.
+    void setUploaded(@Nullable Uploaded uploaded);
+
+    /// Whether the topic has `remote.storage.enable=true`.
+    boolean isTieringEnabled();
+
+    /// Appends an abort marker for each of `open` that has no marker from `fromOffset` on. Reads all batch headers from
+    /// there.
+    void abortCutTransactions(List<CutTransaction> open, long fromOffset, int leaderEpoch, long nowMs);
+
+    /// What the log knows of its producers from the batches below its start offset.
+    ProducerSnapshot producersAtStart();
+
+    /// Takes over the [#producersAtStart()] of another replica, after [#restartAt] that replica's start offset.
+    void adoptProducers(ProducerSnapshot snapshot);
 
     /// Whether `cleanup.policy` includes `compact`.
     boolean isCompacted();

@@ -13,15 +13,16 @@ import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
-import io.chronik.log.cleaner.RetentionPolicy;
+import io.chronik.log.cleaner.LocalRetention;
 import io.chronik.log.cleaner.RetentionReach;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
-import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
 import io.chronik.log.producer.CoordinatorAppend;
+import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
@@ -75,6 +76,7 @@ final class SegmentedLog implements PartitionLog {
     private final Supplier<LogState> latest;
     private LogSettings settings;
     private boolean mirror;
+    private @Nullable Uploaded uploaded;
     private long writtenBytes;
     private long lastAppendMs;
     private @Nullable Throwable failed;
@@ -353,6 +355,41 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
+    public void setUploaded(@Nullable Uploaded changed) {
+        uploaded = changed;
+    }
+
+    @Override
+    public boolean isTieringEnabled() {
+        return settings.tiering().enabled();
+    }
+
+    @Override
+    public void abortCutTransactions(List<CutTransaction> open, long fromOffset, int leaderEpoch, long nowMs) {
+        checkWritable();
+        try {
+            HeaderReplay replay = new HeaderReplay(segments.all(), context.files());
+            for (ByteBuffer marker : CutTransactions.markers(open, replay, fromOffset, nowMs)) {
+                var _ = append(new AppendDecision.Write(marker, RecordBatch.NO_TIMESTAMP), leaderEpoch, nowMs);
+            }
+        } catch (IOException | LogDamaged e) {
+            throw LogFailure.of("search for transaction markers in " + id(), e);
+        }
+    }
+
+    @Override
+    public ProducerSnapshot producersAtStart() {
+        return producers.before(extent.start());
+    }
+
+    @Override
+    public void adoptProducers(ProducerSnapshot snapshot) {
+        Invariant.check(producers.isEmpty() && snapshot.offset() == extent.end(), "producers must fit an empty log");
+        producers.adopt(snapshot);
+        requestCheckpoint();
+    }
+
+    @Override
     public boolean isCompacted() {
         return settings.compaction().enabled();
     }
@@ -381,8 +418,7 @@ final class SegmentedLog implements PartitionLog {
         requestCheckpoint();
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
-        long freed = removeOldest(
-                new RetentionPolicy(retention(), extent.start(), removable, nowMs).deletable(segments.all()));
+        long freed = removeOldest(retention().deletable(segments.all(), extent.start(), removable, nowMs));
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
@@ -392,11 +428,11 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public RetentionReach retentionReach(long highWatermark, long nowMs) {
-        return new RetentionPolicy(retention(), extent.start(), highWatermark, nowMs).reach(segments.all());
+        return retention().reach(segments.all(), extent.start(), highWatermark, nowMs);
     }
 
-    private RetentionSettings retention() {
-        return mirror ? new RetentionSettings(false, -1, -1) : settings.retention();
+    private LocalRetention retention() {
+        return mirror ? LocalRetention.NONE : new LocalRetention(settings.retention(), settings.tiering(), uploaded);
     }
 
     private long removeOldest(int count) {
@@ -433,6 +469,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
+        if (uploaded != null) return Optional.empty(); // Removing a tombstone would reveal older values.
         return compaction.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
     }
 

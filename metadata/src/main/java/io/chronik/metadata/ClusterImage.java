@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.tier.TiersImage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,8 @@ public record ClusterImage(
         SecurityImage security,
         LinksImage links,
         RecoveryImage recovery,
-        TrashImage trash) {
+        TrashImage trash,
+        TiersImage tiers) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -58,7 +60,8 @@ public record ClusterImage(
                 SecurityImage.EMPTY,
                 LinksImage.EMPTY,
                 RecoveryImage.NONE,
-                TrashImage.EMPTY);
+                TrashImage.EMPTY,
+                TiersImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -191,6 +194,12 @@ public record ClusterImage(
     ClusterImage with(RecoveryImage changed) {
         ImageDraft next = new ImageDraft(this);
         next.recovery = changed;
+        return next.build();
+    }
+
+    ClusterImage with(TiersImage changed) {
+        ImageDraft next = new ImageDraft(this);
+        next.tiers = changed;
         return next.build();
     }
 

@@ -34,6 +34,7 @@ public sealed interface Command
                 LinkCommand,
                 RecoveryCommand,
                 SecurityCommand,
+                TierCommand,
                 TrashCommand {
     /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}

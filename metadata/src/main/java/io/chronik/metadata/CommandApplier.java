@@ -19,7 +19,8 @@ final class CommandApplier {
             case Command.DeleteTopic(Uuid id) ->
                 image.without(topic(image, id))
                         .with(image.links().withoutTopic(id))
-                        .with(image.trash().without(id));
+                        .with(image.trash().without(id))
+                        .with(image.tiers().withoutTopic(id));
             case Command.SetConfig set -> setConfig(image, set);
             case Command.AllocateProducerIds ids -> allocateProducerIds(image, ids);
             case Command.AddNode(NodeImage node) -> addNode(image, node);
@@ -40,6 +41,7 @@ final class CommandApplier {
             case BalancingCommand change -> image.with(image.balancing().apply(change));
             case Command.UpdateIsr update -> updateIsr(image, update);
             case RecoveryCommand change -> image.with(change.applyTo(image.recovery()));
+            case TierCommand change -> image.with(change.applyTo(image.tiers()));
             case TrashCommand change -> TrashCommandApplier.to(image, change);
             case LinkCommand change -> image.with(LinkCommandApplier.to(image.links(), change));
             case SecurityCommand change -> image.with(SecurityCommandApplier.to(image.security(), change));

@@ -51,6 +51,12 @@ public record ImageDelta(
         return everything || before.links() != after.links();
     }
 
+    /// Whether anything in [ClusterImage#tiers] changed. A partition whose remote log changed is also in `partitions`.
+    @SuppressWarnings("ReferenceEquality") // An unchanged part of the image is the same object.
+    public boolean tiers() {
+        return everything || before.tiers() != after.tiers();
+    }
+
     /// The changed partitions of one of `topics` that exist after the change, in order.
     public Collection<Integer> partitionsOf(Uuid topic) {
         SortedSet<Integer> known = partitions.get(topic);
@@ -98,6 +104,10 @@ public record ImageDelta(
                 case BalancingCommand _, RecoveryCommand _ -> {}
                 case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _ -> {}
                 case SecurityCommand _ -> security = true;
+                case TierCommand.SetRemoteLog set -> {
+                    if (image.topic(set.topicId()).isPresent()) partition(set.topicId(), set.partition());
+                }
+                case TierCommand _ -> {}
                 case LinkCommand.SetMirror set -> allPartitions(set.mirror().topicId());
                 case LinkCommand.RemoveLink(String name) ->
                     image.links().mirrorsOf(name).forEach(mirror -> allPartitions(mirror.topicId()));

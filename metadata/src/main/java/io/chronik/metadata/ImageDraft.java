@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.tier.TiersImage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.pcollections.PMap;
@@ -22,6 +23,7 @@ final class ImageDraft {
     LinksImage links;
     RecoveryImage recovery;
     TrashImage trash;
+    TiersImage tiers;
 
     ImageDraft(ClusterImage image) {
         appliedIndex = image.appliedIndex();
@@ -37,6 +39,7 @@ final class ImageDraft {
         links = image.links();
         recovery = image.recovery();
         trash = image.trash();
+        tiers = image.tiers();
     }
 
     ClusterImage build() {
@@ -53,6 +56,7 @@ final class ImageDraft {
                 security,
                 links,
                 recovery,
-                trash);
+                trash,
+                tiers);
     }
 }

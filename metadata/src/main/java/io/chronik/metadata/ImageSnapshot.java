@@ -41,6 +41,7 @@ public final class ImageSnapshot {
         LinkSnapshot.write(image.links(), out);
         RecoveryCommand.snapshot(image.recovery(), out);
         TrashSnapshot.write(image.trash(), out);
+        TierCommand.snapshot(image.tiers(), out);
     }
 
     /// Splits the creation of a topic of any size into commands that each fit in one record of the log.

@@ -37,14 +37,18 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// as their coordinator.
     public static final short QUEUES = 6;
 
+    /// Tiered storage and backup. An older node would take its local log for the whole partition.
+    public static final short TIERS = 7;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, QUEUES), MetadataVersions::requiredBy);
+            new MetadataVersions(new Supported(FIRST, TIERS), MetadataVersions::requiredBy);
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
         return switch (command) {
             case BalancingCommand _ -> OPERATIONS;
             case SecurityCommand _ -> SECURITY;
+            case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
             case LinkCommand _, TrashCommand _ -> OPERATIONS;
             case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;
@@ -98,6 +102,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case SCHEMA_REGISTRY -> "the schema registry and schema validation";
                     case OPERATIONS -> "cluster links, the trash for deleted topics, and automatic balancing";
                     case QUEUES -> "share groups, streams groups and client metrics subscriptions";
+                    case TIERS -> "tiered storage and backup to an object store";
                     default -> null;
                 });
     }

@@ -26,7 +26,8 @@ final class TrashCommandApplier {
             case TrashTopic delete -> trashTopic(image, delete);
             case RestoreTopic restore -> restoreTopic(image, restore);
             case PurgeTopic(Uuid id) ->
-                image.with(trash.without(trashed(trash, id).id()));
+                image.with(trash.without(trashed(trash, id).id()))
+                        .with(image.tiers().withoutTopic(id));
             case SetTrashedPartitions set -> image.with(setPartitions(trash, set));
             case DropTrashedReplicas(int node) -> image.with(dropReplicas(trash, node));
             case RecordTransactionOutcome ended -> image.with(recordOutcome(trash, ended));
@@ -55,6 +56,7 @@ final class TrashCommandApplier {
                 .with(new TrashedTopic(
                         topic.name(), id, delete.deletedMs(), topic.partitions(), new TreeMap<>(configs), link));
         return CommandApplier.to(image, new Command.DeleteTopic(id))
+                .with(image.tiers())
                 .with(append(trash, id, new TopicDeletion(id, topic.name(), delete.deletedMs(), lastEpoch + 1)));
     }
 
@@ -70,6 +72,7 @@ final class TrashCommandApplier {
         Command create =
                 new Command.CreateTopic(restore.name(), restore.restoredId(), topic.partitions(), restore.configs());
         return CommandApplier.to(image, create)
+                .with(image.tiers().moved(topic.id(), restore.restoredId()))
                 .with(trash.without(topic.id()).with(restore.restoredId(), trash.deletionsOf(topic.id())));
     }
 

@@ -23,7 +23,8 @@ final class SampleCommands {
                         SampleLinks.all(),
                         SampleRecovery.all(),
                         SampleBalancing.all(),
-                        SampleTrash.all())
+                        SampleTrash.all(),
+                        SampleTiers.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.chronik.replication;
 
+import io.chronik.log.producer.ProducerSnapshot;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -17,7 +19,9 @@ public sealed interface FetchResult {
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
     /// The fetch offset is outside the leader's log, [leaderStartOffset, leaderEndOffset].
-    record OutOfRange(long fetchId, long leaderStartOffset, long leaderEndOffset) implements FetchResult {}
+    /// `producers` is their state at that start offset, if the records before it are in the object store.
+    record OutOfRange(long fetchId, long leaderStartOffset, long leaderEndOffset, Optional<ProducerSnapshot> producers)
+            implements FetchResult {}
 
     record Failed(long fetchId, Errors error) implements FetchResult {}
 }

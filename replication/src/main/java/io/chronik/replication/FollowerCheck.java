@@ -1,6 +1,8 @@
 package io.chronik.replication;
 
 import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.producer.ProducerSnapshot;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /// The result of a leader's validation of a follower's fetch.
@@ -10,7 +12,9 @@ public sealed interface FollowerCheck {
 
     record Diverged(EpochEnd end, PartitionView view) implements FollowerCheck {}
 
-    record OutOfRange(long startOffset, long endOffset) implements FollowerCheck {}
+    /// See [FetchResult.OutOfRange] for `producers`.
+    record OutOfRange(long startOffset, long endOffset, Optional<ProducerSnapshot> producers)
+            implements FollowerCheck {}
 
     /// NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or STALE_BROKER_EPOCH.
     record Rejected(Errors error) implements FollowerCheck {}

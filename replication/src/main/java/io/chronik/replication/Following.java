@@ -127,8 +127,7 @@ final class Following implements ReplicaRole {
             switch (fetched) {
                 case FetchResult.Records records -> onRecords(records);
                 case FetchResult.Diverged(long id, int epoch, long end) -> truncateTo(commonEnd(epoch, end));
-                case FetchResult.OutOfRange(long id, long leaderStart, long leaderEnd) ->
-                    onOutOfRange(leaderStart, leaderEnd);
+                case FetchResult.OutOfRange range -> onOutOfRange(range);
                 case FetchResult.Failed failed -> fetchLater(RETRY_FETCH_MS);
             }
         } catch (LogFailure failure) {
@@ -194,10 +193,13 @@ final class Following implements ReplicaRole {
         }
     }
 
-    private void onOutOfRange(long leaderStart, long leaderEnd) {
+    private void onOutOfRange(FetchResult.OutOfRange range) {
+        long leaderStart = range.leaderStartOffset();
+        long leaderEnd = range.leaderEndOffset();
         long ownEnd = replica.log.view().endOffset();
         if (ownEnd < leaderStart) {
             replica.restartAt(leaderStart);
+            range.producers().ifPresent(replica.log::adoptProducers);
             syncThenFetch();
         } else {
             truncateTo(Math.min(leaderEnd, ownEnd));

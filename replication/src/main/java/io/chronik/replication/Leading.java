@@ -178,7 +178,7 @@ final class Leading implements ReplicaRole {
     }
 
     private void onAppended(AppendResult result, Acks acks, int timeoutMs, AppendReply reply) {
-        long logStart = replica.log.view().startOffset();
+        long logStart = replica.view().startOffset();
         switch (result) {
             case AppendResult.Rejected(var error, var message, var recordErrors) ->
                 reply.on(new AppendOutcome.Rejected(error, message, recordErrors, logStart));
@@ -328,8 +328,12 @@ final class Leading implements ReplicaRole {
             }
         }
         boolean inside = position.fetchOffset() >= log.startOffset() && position.fetchOffset() <= log.endOffset();
-        if (!inside) return Optional.of(new FollowerCheck.OutOfRange(log.startOffset(), log.endOffset()));
-        return Optional.empty();
+        if (inside) return Optional.empty();
+        boolean skipsRecords = view.remote().isServed() && position.fetchOffset() < log.startOffset();
+        return Optional.of(new FollowerCheck.OutOfRange(
+                log.startOffset(),
+                log.endOffset(),
+                skipsRecords ? Optional.of(replica.log.producersAtStart()) : Optional.empty()));
     }
 
     private static Optional<FollowerCheck> rejected(Errors error) {

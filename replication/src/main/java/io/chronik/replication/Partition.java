@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
@@ -15,6 +16,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One replica of one partition, and the only object that changes its log and its role.
 ///
@@ -40,6 +43,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /// After a crash, only the log and a possibly stale high watermark checkpoint remain. The replica starts as `Idle`
 /// and waits for an assignment.
 public final class Partition {
+    private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
+    private static final long RETRY_LEADING_MS = 1_000;
+
     private final ReplicaState replica;
     private final long maxLagMs;
     private int minInSyncReplicas;
@@ -126,12 +132,29 @@ public final class Partition {
         replica.notifyListeners();
     }
 
+    /// Applies the state of the partition's copy in the object store, unless it is older than the current one. Call it
+    /// before [#assign] with the assignment from the same image.
+    public void assignRemote(RemotePart next) {
+        if (replica.isClosed() || next.version() <= replica.remote().version()) return;
+        try {
+            if (!next.isServed()) replica.adoptRemoteStart();
+        } catch (LogFailure failure) {
+            LOG.atWarn()
+                    .addKeyValue("partition", replica.id)
+                    .setCause(failure)
+                    .log("could not store the log start offset; deleted records may be readable again");
+        }
+        replica.setRemote(next);
+        replica.publish();
+    }
+
     private void takeRole(Assignment assignment) {
         leaveRole();
         boolean isReplica = assignment.replicas().contains(replica.self);
         if (!isReplica || assignment.leader() == Assignment.NO_LEADER) replica.become(new ReplicaRole.Idle());
-        else if (assignment.leader() == replica.self) lead();
-        else follow();
+        else if (assignment.leader() != replica.self) follow();
+        else if (replica.remote().mustLoad()) replica.become(new ReplicaRole.Idle());
+        else lead();
     }
 
     private void leaveRole() {
@@ -144,10 +167,42 @@ public final class Partition {
     }
 
     private void lead() {
-        replica.log.beginEpoch(replica.assignment().leaderEpoch());
+        try {
+            RemoteContinuation.alignLog(replica);
+            replica.log.beginEpoch(replica.assignment().leaderEpoch());
+            RemoteContinuation.abortCutTransactions(replica);
+        } catch (LogFailure failure) {
+            leadLater(failure);
+            return;
+        }
         Leading leading = new Leading(replica, minInSyncReplicas, maxLagMs);
         replica.become(leading);
         leading.begin();
+    }
+
+    private void leadLater(LogFailure failure) {
+        LOG.atError()
+                .addKeyValue("partition", replica.id)
+                .setCause(failure)
+                .log("the log cannot continue its copy in the object store; retrying");
+        int leaderEpoch = replica.assignment().leaderEpoch();
+        replica.become(new ReplicaRole.Idle());
+        replica.lane.after(RETRY_LEADING_MS, () -> leadIfWaiting(leaderEpoch));
+    }
+
+    /// Whether this replica was elected in `leaderEpoch`, and has not begun to lead.
+    private boolean waitsToLead(int leaderEpoch) {
+        return replica.role() instanceof ReplicaRole.Idle
+                && replica.assignment().leader() == replica.self
+                && replica.assignment().leaderEpoch() == leaderEpoch;
+    }
+
+    private boolean leadIfWaiting(int leaderEpoch) {
+        if (!waitsToLead(leaderEpoch)) return false;
+        lead();
+        replica.publish();
+        replica.notifyListeners();
+        return true;
     }
 
     private void follow() {
@@ -160,6 +215,7 @@ public final class Partition {
     public void configure(LogSettings settings, int newMinInSyncReplicas) {
         if (replica.isClosed()) return;
         replica.log.configure(settings);
+        replica.updateUploaded();
         minInSyncReplicas = newMinInSyncReplicas;
         if (replica.role() instanceof Leading leading) leading.setMinInSync(newMinInSyncReplicas);
         replica.publish();
@@ -311,6 +367,34 @@ public final class Partition {
                 : new MirrorResult.NotMirroring();
     }
 
+    // ---- Loading a backup ----
+
+    /// Whether this replica is the elected leader, and waits for [#finishLoading].
+    public boolean isLoading() {
+        return replica.remote().mustLoad() && waitsToLead(replica.assignment().leaderEpoch());
+    }
+
+    /// Appends batches from a backup in the same way as [#appendMirrored]. They become durable in the background.
+    public MirrorResult appendLoaded(ByteBuffer batches, long endOffset, int leaderEpoch) {
+        if (!isLoading() || !waitsToLead(leaderEpoch)) return new MirrorResult.NotMirroring();
+        try {
+            return switch (replica.log.appendMirrored(batches, endOffset, leaderEpoch, replica.wallClock.nowMs())) {
+                case FollowerAppend.Appended _ -> new MirrorResult.Done();
+                case FollowerAppend.Rejected(String why) -> new MirrorResult.Invalid(why);
+            };
+        } catch (LogFailure failure) {
+            return new MirrorResult.StorageFailed(String.valueOf(failure.getMessage()));
+        } finally {
+            replica.syncIfNeeded();
+            replica.publish();
+        }
+    }
+
+    /// Begins to lead, which aborts the loaded transactions that are open. False if `leaderEpoch` is over.
+    public boolean finishLoading(int leaderEpoch) {
+        return isLoading() && leadIfWaiting(leaderEpoch);
+    }
+
     // ---- Following ----
 
     /// Applies the leader's response to a fetch. Blocks on the disk in the rare case that the log must be
@@ -328,6 +412,7 @@ public final class Partition {
         long highWatermark = replica.highWatermark();
         long target = offset == -1 ? highWatermark : offset;
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
+        if (view().tiered()) return new DeleteRecordsResult.Tiered(target);
         try {
             replica.log.advanceStartOffset(target);
             replica.log.deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
@@ -347,6 +432,9 @@ public final class Partition {
 
         record NotLeader() implements DeleteRecordsResult {}
 
+        /// Nothing is deleted yet. The log start offset must be raised to `offset` in the metadata.
+        record Tiered(long offset) implements DeleteRecordsResult {}
+
         /// A mirror's log start offset follows its source's.
         record ReadOnly() implements DeleteRecordsResult {}
 
@@ -362,10 +450,19 @@ public final class Partition {
     /// The same, but keeps all records from `keptOffset` on.
     public long deleteOldSegments(long keptOffset) {
         if (replica.isClosed() || replica.assignment().equals(Assignment.NONE)) return 0;
+        replica.adoptRemoteStart();
         long limitOffset = Math.min(replica.highWatermark(), keptOffset);
         long freed = replica.log.deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;
+    }
+
+    /// Deletes the local segments below `endOffset` that are in the object store, and returns the bytes freed.
+    public long dropUploaded(long endOffset) {
+        RemotePart remote = replica.remote();
+        if (replica.isClosed() || !remote.isServed()) return 0;
+        replica.log.advanceStartOffset(Math.min(Math.min(endOffset, remote.endOffset()), replica.highWatermark()));
+        return deleteOldSegments(replica.log.view().startOffset());
     }
 
     /// How far [#deleteOldSegments()] would delete now.

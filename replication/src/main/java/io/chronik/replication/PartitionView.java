@@ -8,8 +8,18 @@ import io.chronik.log.read.LogView;
 /// Consumers may read below `highWatermark`, and `read_committed` consumers below `lso`, the last stable offset.
 /// `servesLatest` is true once a leader's high watermark has reached the end offset that its log had at the
 /// election. Before that, the high watermark may be lower than what the previous leader acknowledged.
+///
+/// `log` is the local log. If the partition is `tiered`, or about to be, its older records can be in the object store
+/// only, and consumers read [#whole()].
 public record PartitionView(
-        Assignment assignment, Role role, long highWatermark, LastStableOffset lso, boolean servesLatest, LogView log) {
+        Assignment assignment,
+        Role role,
+        long highWatermark,
+        LastStableOffset lso,
+        boolean servesLatest,
+        LogView log,
+        RemotePart remote,
+        boolean tiered) {
     public enum Role {
         LEADING,
         FOLLOWING,
@@ -23,6 +33,16 @@ public record PartitionView(
 
     public int leaderEpoch() {
         return assignment.leaderEpoch();
+    }
+
+    /// The log start offset that clients see.
+    public long startOffset() {
+        return remote.isServed() ? remote.startOffset() : log.startOffset();
+    }
+
+    /// The log with its remote part.
+    public LogView whole() {
+        return remote.isServed() ? remote.reader().over(this) : log;
     }
 
     public long lastStableOffset() {

@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
@@ -27,6 +28,7 @@ final class ReplicaState {
     private final Set<LogEndListener> endListeners = new CopyOnWriteArraySet<>();
     private Assignment assignment = Assignment.NONE;
     private ReplicaRole role = new ReplicaRole.Idle();
+    private RemotePart remote = RemotePart.NONE;
     private long highWatermark;
 
     /// The leader epoch in which the high watermark last advanced.
@@ -56,6 +58,7 @@ final class ReplicaState {
         this.peers = peers;
         this.highWatermark = highWatermark;
         this.highWatermarkEpoch = log.view().epochAt(highWatermark - 1).orElse(-1);
+        updateUploaded();
         this.view = state();
     }
 
@@ -65,6 +68,32 @@ final class ReplicaState {
 
     void assign(Assignment next) {
         assignment = next;
+        updateUploaded();
+    }
+
+    RemotePart remote() {
+        return remote;
+    }
+
+    void setRemote(RemotePart next) {
+        remote = next;
+        updateUploaded();
+    }
+
+    /// A mirror's start offset follows its source's, so it is not tiered until it is promoted.
+    private boolean isTiered() {
+        return remote.isServed() || (log.isTieringEnabled() && !assignment.isMirror());
+    }
+
+    /// Call it when the topic's configs have changed.
+    void updateUploaded() {
+        if (remote.isServed()) log.setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
+        else log.setUploaded(isTiered() ? Uploaded.NOT_YET : null);
+    }
+
+    /// Lets the local log follow the start offset in the metadata, as far as it is committed here.
+    void adoptRemoteStart() {
+        if (remote.isServed()) log.advanceStartOffset(Math.min(remote.startOffset(), highWatermark));
     }
 
     ReplicaRole role() {
@@ -170,6 +199,7 @@ final class ReplicaState {
         view = now;
         // Retention and truncation move no high watermark, but can put a reader's position out of range.
         boolean shrunk = now.log().startOffset() > before.log().startOffset()
+                || now.startOffset() > before.startOffset()
                 || now.log().endOffset() < before.log().endOffset();
         if (shrunk || differsForConsumers(before, now)) subscribers.forEach(Runnable::run);
         if (shrunk && !listeners.isEmpty()) lane.execute(this::notifyListeners);
@@ -179,6 +209,7 @@ final class ReplicaState {
         return now.highWatermark() != before.highWatermark()
                 || now.lastStableOffset() != before.lastStableOffset()
                 || now.role() != before.role()
+                || now.remote().version() != before.remote().version()
                 || !now.assignment().equals(before.assignment());
     }
 
@@ -195,7 +226,14 @@ final class ReplicaState {
         };
         boolean servesLatest = role instanceof Leading leading && leading.servesLatest();
         return new PartitionView(
-                assignment, seen, highWatermark, log.lastStableOffset(highWatermark), servesLatest, log.view());
+                assignment,
+                seen,
+                highWatermark,
+                log.lastStableOffset(highWatermark),
+                servesLatest,
+                log.view(),
+                remote,
+                isTiered());
     }
 
     Set<HighWatermarkListener> listeners() {

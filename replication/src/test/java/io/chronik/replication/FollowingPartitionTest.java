@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
@@ -131,7 +132,7 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), 100, 200));
+        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), 100, 200, Optional.empty()));
         syncer.runRound();
 
         // Then

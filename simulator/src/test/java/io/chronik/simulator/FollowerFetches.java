@@ -16,6 +16,7 @@ import io.chronik.simulator.environment.SimulatedProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -86,8 +87,8 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                             point.fetchId(),
                             diverged.end().epoch(),
                             diverged.end().endOffset()));
-                case FollowerCheck.OutOfRange(long start, long end) ->
-                    asked.answer(new FetchResult.OutOfRange(point.fetchId(), start, end));
+                case FollowerCheck.OutOfRange(long start, long end, var producers) ->
+                    asked.answer(new FetchResult.OutOfRange(point.fetchId(), start, end, producers));
                 case FollowerCheck.Rejected(Errors error) -> asked.answer(failed(point, error));
             }
         });
@@ -144,8 +145,15 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     view.highWatermark(),
                     view.log().startOffset());
         } catch (OffsetOutOfRange e) {
+            if (view.remote().isServed()) {
+                return new FetchResult.Records(
+                        point.fetchId(),
+                        MemoryRecords.EMPTY,
+                        view.highWatermark(),
+                        view.log().startOffset());
+            }
             return new FetchResult.OutOfRange(
-                    point.fetchId(), view.log().startOffset(), view.log().endOffset());
+                    point.fetchId(), view.log().startOffset(), view.log().endOffset(), Optional.empty());
         } catch (LogFailure | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.
             return failed(point, Errors.KAFKA_STORAGE_ERROR);

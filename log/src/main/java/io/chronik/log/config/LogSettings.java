@@ -10,7 +10,8 @@ public record LogSettings(
         CompactionSettings compaction,
         MessageSettings message,
         CompressionSettings compression,
-        Durability durability) {
+        Durability durability,
+        TieringSettings tiering) {
 
     /// `segment.*` and `index.interval.bytes`: when a segment is rolled, and how densely it is indexed.
     public record SegmentSettings(int bytes, int indexBytes, int indexIntervalBytes, long ms, long jitterMs) {}
@@ -43,6 +44,11 @@ public record LogSettings(
     /// `compression.*`
     public record CompressionSettings(String type, int gzipLevel, int lz4Level, int zstdLevel) {}
 
+    /// `remote.storage.enable` and `local.retention.*`, with -2 replaced by the total retention.
+    public record TieringSettings(boolean enabled, long localMs, long localBytes) {
+        public static final TieringSettings OFF = new TieringSettings(false, -1, -1);
+    }
+
     /// `chronik.durability`: when an append is considered durable.
     public enum Durability {
         FSYNC,
@@ -60,7 +66,8 @@ public record LogSettings(
                 new CompactionSettings(false, 0, Long.MAX_VALUE, 0.5, 24 * HOUR_MS),
                 new MessageSettings(1_048_588, 2_147_483_639, TimestampType.CREATE_TIME, Long.MAX_VALUE, HOUR_MS),
                 new CompressionSettings("producer", -1, 9, 3),
-                Durability.FSYNC);
+                Durability.FSYNC,
+                TieringSettings.OFF);
     }
 
     /// Settings without retention or time-based rolling, for a log whose owner decides what to delete.
@@ -73,26 +80,30 @@ public record LogSettings(
     }
 
     public LogSettings withSegment(SegmentSettings changed) {
-        return new LogSettings(changed, retention, compaction, message, compression, durability);
+        return new LogSettings(changed, retention, compaction, message, compression, durability, tiering);
     }
 
     public LogSettings withRetention(RetentionSettings changed) {
-        return new LogSettings(segment, changed, compaction, message, compression, durability);
+        return new LogSettings(segment, changed, compaction, message, compression, durability, tiering);
     }
 
     public LogSettings withCompaction(CompactionSettings changed) {
-        return new LogSettings(segment, retention, changed, message, compression, durability);
+        return new LogSettings(segment, retention, changed, message, compression, durability, tiering);
     }
 
     public LogSettings withMessage(MessageSettings changed) {
-        return new LogSettings(segment, retention, compaction, changed, compression, durability);
+        return new LogSettings(segment, retention, compaction, changed, compression, durability, tiering);
     }
 
     public LogSettings withCompression(CompressionSettings changed) {
-        return new LogSettings(segment, retention, compaction, message, changed, durability);
+        return new LogSettings(segment, retention, compaction, message, changed, durability, tiering);
     }
 
     public LogSettings withDurability(Durability changed) {
-        return new LogSettings(segment, retention, compaction, message, compression, changed);
+        return new LogSettings(segment, retention, compaction, message, compression, changed, tiering);
+    }
+
+    public LogSettings withTiering(TieringSettings changed) {
+        return new LogSettings(segment, retention, compaction, message, compression, durability, changed);
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.log.producer;
 import io.chronik.log.batch.EndMarker;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,16 @@ public record ProducerEntry(
     ProducerEntry closed() {
         Transactions ended = new Transactions(transactions.coordinatorEpoch, transactions.endedAt, null);
         return new ProducerEntry(producerId, epoch, updatedMs, batches, ended);
+    }
+
+    /// What this entry knows from the batches below `offset`, without an open transaction. Empty if there are none.
+    Optional<ProducerEntry> before(long offset) {
+        List<Batch> older =
+                batches.stream().filter(batch -> batch.lastOffset < offset).toList();
+        boolean endedBefore = transactions.endedAt < offset;
+        if (older.isEmpty() && !(batches.isEmpty() && endedBefore)) return Optional.empty();
+        Transactions known = endedBefore ? closed().transactions : Transactions.NONE;
+        return Optional.of(new ProducerEntry(producerId, epoch, updatedMs, older, known));
     }
 
     ProducerEntry withoutSequences() {

@@ -35,6 +35,10 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     }
 
     public void write(Disk disk, PartitionDirectory directory, CheckpointFile.Sync sync) throws IOException {
+        CheckpointFile.replace(disk, directory.file(FILE), encode(), sync);
+    }
+
+    public ByteBuffer encode() {
         int batchCount =
                 entries.stream().mapToInt(entry -> entry.batches().size()).sum();
         ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES + entries.size() * ENTRY_BYTES + batchCount * BATCH_BYTES);
@@ -42,7 +46,7 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
         for (ProducerEntry entry : entries) write(entry, bytes);
         bytes.flip();
         bytes.putInt(0, BatchHeader.checksum(bytes, Integer.BYTES, bytes.limit()));
-        CheckpointFile.replace(disk, directory.file(FILE), bytes, sync);
+        return bytes;
     }
 
     private static void write(ProducerEntry entry, ByteBuffer bytes) {
@@ -60,9 +64,12 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
 
     /// Empty if the file is missing or corrupt.
     public static Optional<ProducerSnapshot> read(Disk disk, PartitionDirectory directory) throws IOException {
-        Optional<ByteBuffer> read = CheckpointFile.readAll(disk, directory.file(FILE));
-        if (read.isEmpty() || read.get().limit() < HEAD_BYTES) return Optional.empty();
-        ByteBuffer bytes = read.get();
+        return CheckpointFile.readAll(disk, directory.file(FILE)).flatMap(ProducerSnapshot::decode);
+    }
+
+    /// Empty if `bytes` are corrupt.
+    public static Optional<ProducerSnapshot> decode(ByteBuffer bytes) {
+        if (bytes.limit() < HEAD_BYTES) return Optional.empty();
         if (bytes.getInt() != BatchHeader.checksum(bytes, Integer.BYTES, bytes.limit())) return Optional.empty();
         short version = bytes.getShort();
         if (version != VERSION && version != WITHOUT_TRANSACTIONS) return Optional.empty();

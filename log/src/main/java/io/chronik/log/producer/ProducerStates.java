@@ -296,6 +296,19 @@ public final class ProducerStates {
         }
     }
 
+    /// The state that a log needs which starts at `offset` and then gets the rest of this log's batches.
+    public ProducerSnapshot before(long offset) {
+        return new ProducerSnapshot(
+                offset,
+                all().stream().flatMap(entry -> entry.before(offset).stream()).toList());
+    }
+
+    /// Takes over the result of [#before]. Truncations return to it.
+    public void adopt(ProducerSnapshot known) {
+        known.entries().forEach(this::put);
+        earlier.add(known);
+    }
+
     /// Stores the entry of a producer that had no open transaction before.
     private void put(ProducerEntry entry) {
         if (entry.open() != null) unstable.begin(entry.open());

@@ -10,6 +10,7 @@ import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentInfo;
 import io.chronik.log.sync.DurableMark;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -182,6 +183,29 @@ public record LogState(
     @Override
     public OptionalInt epochAt(long offset) {
         return offset < endOffset ? epochs.epochAt(offset) : OptionalInt.empty();
+    }
+
+    private record SegmentPart(long nextOffset, int sizeBytes, long newestMs) implements SegmentInfo {}
+
+    @Override
+    public List<SegmentInfo> segmentsFrom(long offset) {
+        List<SegmentInfo> found = new ArrayList<>();
+        for (int i = indexOf(offset); i < segments.size(); i++) {
+            if (nextOffset(i) <= offset) continue;
+            Segment segment = segments.get(i);
+            int skippedBytes = offset > segment.baseOffset() ? positionOf(offset, i) : 0;
+            found.add(new SegmentPart(
+                    nextOffset(i), endPosition(i) - skippedBytes, Math.max(maxTimestamp(i), segment.untimedMs())));
+        }
+        return found;
+    }
+
+    private int positionOf(long offset, int index) {
+        try {
+            return new SliceFinder(this, index).position(offset);
+        } catch (IOException e) {
+            throw LogFailure.of("position of offset " + offset, e);
+        }
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.chronik.log.read;
 
 import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.SegmentInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,6 +57,7 @@ public interface LogView {
         return switch (tryRead(fromOffset, limitOffset, maxBytes, atLeastOne)) {
             case LogSlice slice -> slice;
             case ReadResult.OutOfRange(long start, long end) -> throw new OffsetOutOfRange(fromOffset, start, end);
+            case ReadResult.Pending pending -> throw new NotLoaded(pending.ready());
         };
     }
 
@@ -69,6 +72,12 @@ public interface LogView {
 
     OptionalInt epochAt(long offset);
 
+    /// The leader epochs of the local log.
+    LeaderEpochHistory epochs();
+
+    /// The local segments that end above `offset`, without the batches that end at or below it. May block on the disk.
+    List<SegmentInfo> segmentsFrom(long offset);
+
     /// The producers that this partition knows, for DescribeProducers.
     List<ActiveProducer> producers();
 
@@ -80,4 +89,9 @@ public interface LogView {
     /// The aborted transactions that a `read_committed` consumer of [fromOffset, toOffset) must know, in the order
     /// of their markers. The list may include a few more.
     List<AbortedTransaction> aborted(long fromOffset, long toOffset);
+
+    /// The same for a consumer that gets only `slice`, which this view has returned.
+    default List<AbortedTransaction> aborted(LogSlice slice, long fromOffset, long toOffset) {
+        return aborted(fromOffset, toOffset);
+    }
 }

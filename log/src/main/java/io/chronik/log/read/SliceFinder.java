@@ -68,7 +68,14 @@ final class SliceFinder {
         return state.files().disk().isCached(segment.file().path(), from, Math.min(end, from + bytes));
     }
 
-    /// Position of the first batch that ends at or above `offset`. `recent` is from [#recent].
+    /// Position of the first batch that ends at or above `offset`.
+    int position(long offset) throws IOException {
+        try (SegmentReader reader = new SegmentReader(segment, end, state.damage())) {
+            return position(reader, offset, recent(offset));
+        }
+    }
+
+    /// The same with an open reader. `recent` is from [#recent].
     private int position(SegmentReader reader, long offset, long recent) throws IOException {
         if (recent >= 0) return RecentBatches.positionOf(recent);
         return reader.find(offset, state.files().indexes().of(segment).offsets().floorPosition(offset));

@@ -7,6 +7,7 @@ import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.SecurityCommand;
+import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TrashCommand;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
@@ -83,6 +84,7 @@ final class CommandFormat {
                 out.number("partitionEpoch", update.partitionEpoch());
             }
             case RecoveryCommand change -> RecoveryFormat.write(out, change);
+            case TierCommand change -> TierFormat.write(out, change);
             case TrashCommand change -> TrashFormat.write(out, change);
             case LinkCommand change -> LinkFormat.write(out, change);
             case SecurityCommand change -> SecurityFormat.write(out, change);
@@ -135,6 +137,7 @@ final class CommandFormat {
     private static Command readOfFamily(String type, FieldReader in) {
         Command command = LinkFormat.read(type, in);
         if (command == null) command = RecoveryFormat.read(type, in);
+        if (command == null) command = TierFormat.read(type, in);
         return command != null ? command : TrashFormat.read(type, in).orElseGet(() -> SecurityFormat.read(type, in));
     }
 

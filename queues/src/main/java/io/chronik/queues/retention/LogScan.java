@@ -4,6 +4,7 @@ import io.chronik.admin.redrive.BatchRecords;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.ReadResult;
 import java.io.IOException;
 import java.util.function.Predicate;
@@ -81,6 +82,7 @@ final class LogScan {
                     throw LogFailure.of("read at offset " + offset, e);
                 }
             }
+            case ReadResult.Pending pending -> throw new NotLoaded(pending.ready());
             case ReadResult.OutOfRange(long startOffset, long _) -> {
                 offset = Math.max(offset, startOffset);
                 yield MemoryRecords.EMPTY;

@@ -7,6 +7,7 @@ import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.config.LogSettings.MessageSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.config.LogSettings.SegmentSettings;
+import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -20,8 +21,10 @@ public final class TopicSettings {
 
     private final EffectiveConfig effective;
     private final String topic;
+    private final boolean hasObjectStore;
 
-    private TopicSettings(EffectiveConfig effective, String topic) {
+    private TopicSettings(EffectiveConfig effective, String topic, boolean hasObjectStore) {
+        this.hasObjectStore = hasObjectStore;
         this.effective = effective;
         this.topic = topic;
     }
@@ -29,7 +32,10 @@ public final class TopicSettings {
     public static TopicSettings of(ClusterImage image, String topic, NodeConfig node) {
         var effective = new EffectiveConfig(
                 CATALOG, image, node.nodeId(), node.settings().set());
-        return new TopicSettings(effective, topic);
+        return new TopicSettings(
+                effective,
+                topic,
+                !node.settings().set().getOrDefault("chronik.storage.url", "").isBlank());
     }
 
     /// The settings of the logs of the topic's partitions.
@@ -43,6 +49,8 @@ public final class TopicSettings {
 
     private LogSettings logSettings() {
         List<String> policy = ListValue.elements(text("cleanup.policy"));
+        RetentionSettings retention = new RetentionSettings(
+                policy.contains("delete"), longNumber("retention.ms"), longNumber("retention.bytes"));
         return new LogSettings(
                 new SegmentSettings(
                         number("segment.bytes"),
@@ -50,8 +58,7 @@ public final class TopicSettings {
                         number("index.interval.bytes"),
                         longNumber("segment.ms"),
                         longNumber("segment.jitter.ms")),
-                new RetentionSettings(
-                        policy.contains("delete"), longNumber("retention.ms"), longNumber("retention.bytes")),
+                retention,
                 new CompactionSettings(
                         policy.contains("compact"),
                         longNumber("min.compaction.lag.ms"),
@@ -69,7 +76,23 @@ public final class TopicSettings {
                         number("compression.gzip.level"),
                         number("compression.lz4.level"),
                         number("compression.zstd.level")),
-                text("chronik.durability").equals("page-cache") ? Durability.PAGE_CACHE : Durability.FSYNC);
+                text("chronik.durability").equals("page-cache") ? Durability.PAGE_CACHE : Durability.FSYNC,
+                policy.contains("compact") ? TieringSettings.OFF : tiering(retention));
+    }
+
+    private TieringSettings tiering(RetentionSettings total) {
+        if (!hasObjectStore || !Boolean.parseBoolean(text("remote.storage.enable"))) return TieringSettings.OFF;
+        return new TieringSettings(
+                true,
+                localLimit("local.retention.ms", total.enabled() ? total.ms() : -1),
+                localLimit("local.retention.bytes", total.enabled() ? total.bytes() : -1));
+    }
+
+    /// -2 means the total limit. A broker's default can also exceed that.
+    private long localLimit(String setting, long total) {
+        long local = longNumber(setting);
+        if (total < 0) return local == -2 ? total : local;
+        return local < 0 ? total : Math.min(local, total);
     }
 
     private String text(String setting) {

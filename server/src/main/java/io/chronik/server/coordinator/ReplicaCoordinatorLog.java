@@ -5,6 +5,7 @@ import io.chronik.log.batch.EndMarker;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.records.TransactionVerifier;
@@ -171,8 +172,9 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
         workers.execute(() -> partition.lane().execute(() -> {
             switch (partition.deleteRecordsBefore(offset)) {
                 case Partition.DeleteRecordsResult.Deleted _ -> done.complete(null);
-                case Partition.DeleteRecordsResult.NotLeader _, Partition.DeleteRecordsResult.ReadOnly _ ->
-                    done.completeExceptionally(notLeader(id));
+                case Partition.DeleteRecordsResult.NotLeader _,
+                        Partition.DeleteRecordsResult.ReadOnly _,
+                        Partition.DeleteRecordsResult.Tiered _ -> done.completeExceptionally(notLeader(id));
                 case Partition.DeleteRecordsResult.OutOfRange _ ->
                     done.completeExceptionally(new OffsetOutOfRangeException("offset " + offset + " of " + id));
                 case Partition.DeleteRecordsResult.StorageFailed(var message) ->

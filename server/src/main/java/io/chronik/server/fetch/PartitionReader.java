@@ -67,6 +67,7 @@ final class PartitionReader {
                         partition.data().setAbortedTransactions(aborted(view.log(), offset, limit));
                     yield partition;
                 }
+                case ReadResult.Pending _ -> partition;
                 case ReadResult.OutOfRange _ -> failed(partition, Errors.OFFSET_OUT_OF_RANGE);
             };
         } catch (LogDamaged | LogFailure failure) {

@@ -112,6 +112,20 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         roles.addListener(listener);
     }
 
+    /// Call it in the install phase.
+    public void useRemoteStorage(RemoteStorage storage) {
+        roles.use(storage);
+    }
+
+    public RemoteStorage remoteStorage() {
+        return roles.storage();
+    }
+
+    /// Lets a replica lead that has [loaded][Partition#isLoading()] its backup, unless `leaderEpoch` is over.
+    public void finishLoading(Partition partition, int leaderEpoch) {
+        roles.finishLoading(partition, leaderEpoch);
+    }
+
     /// Starts following `metadata` once it shows this process's registration, `nodeEpoch`. Completes when the
     /// replicas assigned at that point are open.
     ///
@@ -198,7 +212,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
             boolean here = state.replicas().contains(nodeId);
             Partition partition = here ? partitions.get(id) : remove(id);
-            if (partition != null) roles.assign(partition, state, latest.links());
+            if (partition != null) roles.assign(partition, state, latest);
             if (partition == null && here) absent.add(index);
             if (partition != null && !here) steps.closed.add(partition);
         }
@@ -304,7 +318,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private void afterOpening(Partition partition) {
         ClusterImage image = latest;
         Optional<PartitionImage> state = assigned(partition.id(), image);
-        if (state.isPresent()) roles.assign(partition, state.get(), image.links());
+        if (state.isPresent()) roles.assign(partition, state.get(), image);
         else if (partitions.remove(partition.id(), partition)) {
             (trashed.isNeeded(stored(partition), image) ? closeForTrash(partition) : delete(partition)).join();
         }

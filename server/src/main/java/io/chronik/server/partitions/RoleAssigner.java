@@ -1,9 +1,12 @@
 package io.chronik.server.partitions;
 
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.link.LinksImage;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.RemotePart;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -11,13 +14,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// epoch. Both happen on the replica's lane.
 final class RoleAssigner {
     private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
+    private volatile RemoteStorage storage = RemoteStorage.NONE;
+
+    void use(RemoteStorage added) {
+        storage = added;
+    }
+
+    RemoteStorage storage() {
+        return storage;
+    }
 
     void addListener(LeadershipListener listener) {
         listeners.add(listener);
     }
 
-    /// `state` and `links` must be from the same image.
-    void assign(Partition partition, PartitionImage state, LinksImage links) {
+    /// `state` must be from `image`.
+    void assign(Partition partition, PartitionImage state, ClusterImage image) {
         Assignment assignment = new Assignment(
                 state.replicas(),
                 state.isr(),
@@ -25,17 +37,31 @@ final class RoleAssigner {
                 state.leaderEpoch(),
                 state.partitionEpoch(),
                 state.uncleanEpoch(),
-                links.linkOf(partition.id().topicId()).orElse(null),
+                image.links().linkOf(partition.id().topicId()).orElse(null),
                 state.adding().size());
+        RemoteLog log =
+                image.tiers().remoteLog(partition.id().topicId(), partition.id().partition());
+        RemotePart remote = log.version() == 0 ? RemotePart.NONE : RemoteParts.of(partition.id(), log, storage);
         partition.lane().execute(() -> {
             int epochBefore = partition.view().leaderEpoch();
+            partition.assignRemote(remote);
             partition.assign(assignment);
-            if (partition.view().leaderEpoch() == epochBefore) return;
-            for (LeadershipListener listener : listeners) {
-                if (partition.view().leading()) listener.onLeading(partition, assignment.leaderEpoch());
-                else listener.onNotLeading(partition, assignment.leaderEpoch());
-            }
+            if (partition.view().leaderEpoch() != epochBefore && !partition.isLoading()) notifyListeners(partition);
         });
+    }
+
+    void finishLoading(Partition partition, int leaderEpoch) {
+        partition.lane().execute(() -> {
+            if (partition.finishLoading(leaderEpoch)) notifyListeners(partition);
+        });
+    }
+
+    private void notifyListeners(Partition partition) {
+        PartitionView view = partition.view();
+        for (LeadershipListener listener : listeners) {
+            if (view.leading()) listener.onLeading(partition, view.leaderEpoch());
+            else listener.onNotLeading(partition, view.leaderEpoch());
+        }
     }
 
     /// The replica has been removed from this node or has gone offline.

@@ -19,7 +19,8 @@ final class LeaderResponses {
         long id = point.fetchId();
         Errors error = Errors.forCode(data.errorCode());
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
-            return new FetchResult.OutOfRange(id, data.logStartOffset(), data.lastStableOffset());
+            return new FetchResult.OutOfRange(
+                    id, data.logStartOffset(), data.lastStableOffset(), ProducerStateField.in(data));
         }
         if (error != Errors.NONE) return new FetchResult.Failed(id, error);
         if (FetchResponse.isDivergingEpoch(data)) {

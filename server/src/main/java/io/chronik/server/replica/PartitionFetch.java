@@ -82,8 +82,8 @@ final class PartitionFetch {
                 Optional.of(from(view)
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
-            case FollowerCheck.OutOfRange(long startOffset, long endOffset) ->
-                Optional.of(outOfRange(startOffset, endOffset));
+            case FollowerCheck.OutOfRange(long startOffset, long endOffset, var producers) ->
+                Optional.of(ProducerStateField.add(outOfRange(startOffset, endOffset), producers));
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };
     }
@@ -99,7 +99,7 @@ final class PartitionFetch {
     }
 
     /// Between nodes, the last stable offset of this error carries the leader's log end offset.
-    PartitionData outOfRange(long startOffset, long endOffset) {
+    private PartitionData outOfRange(long startOffset, long endOffset) {
         return failed(Errors.OFFSET_OUT_OF_RANGE).setLogStartOffset(startOffset).setLastStableOffset(endOffset);
     }
 

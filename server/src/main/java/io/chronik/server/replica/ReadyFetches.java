@@ -189,7 +189,8 @@ final class ReadyFetches {
             int maxBytes = Math.min(leftBytes, fetch.maxBytes());
             return switch (log.tryRead(fetch.position.fetchOffset(), log.endOffset(), maxBytes, atLeastOne)) {
                 case LogSlice slice -> fetch.from(view).setRecords(SliceRecords.orEmpty(slice));
-                case ReadResult.OutOfRange _ -> fetch.outOfRange(log.startOffset(), log.endOffset());
+                // The log start offset has just passed the follower. The partition rejects its next fetch.
+                case ReadResult.OutOfRange _, ReadResult.Pending _ -> fetch.from(view);
             };
         } catch (LogDamaged | LogFailure failure) {
             return fetch.failed(ErrorMapping.of(failure));

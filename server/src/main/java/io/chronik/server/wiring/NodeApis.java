@@ -156,6 +156,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
                         lookup,
                         node.replicas().settings(),
                         node.replicas().registry().maintenance().guard(),
+                        node.replicas().registry().remoteStorage(),
                         workers()));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
     }

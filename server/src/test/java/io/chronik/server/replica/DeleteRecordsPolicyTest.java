@@ -15,6 +15,7 @@ import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
+import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.nio.file.Path;
@@ -71,7 +72,8 @@ class DeleteRecordsPolicyTest {
                     new DeleteRecordsRequest.Builder(data).build((short) 2), new RecordedConnection());
 
             // When
-            new DeleteRecordsHandler(lookup, new Settings(config), RemovalGuard.NONE, Runnable::run).handle(request);
+            new DeleteRecordsHandler(lookup, new Settings(config), RemovalGuard.NONE, RemoteStorage.NONE, Runnable::run)
+                    .handle(request);
 
             // Then
             assertThat(request.answer(DeleteRecordsResponse.class).errorCounts())

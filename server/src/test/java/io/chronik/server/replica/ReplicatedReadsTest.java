@@ -27,6 +27,7 @@ import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
+import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.nio.ByteBuffer;
@@ -437,7 +438,8 @@ class ReplicatedReadsTest {
                 .setTopics(List.of(new DeleteRecordsTopic().setName("topic").setPartitions(partitions)));
         RecordedRequest request =
                 new RecordedRequest(new DeleteRecordsRequest.Builder(data).build((short) 2), connection);
-        new DeleteRecordsHandler(lookup, new DefaultSettings(), RemovalGuard.NONE, Runnable::run).handle(request);
+        new DeleteRecordsHandler(lookup, new DefaultSettings(), RemovalGuard.NONE, RemoteStorage.NONE, Runnable::run)
+                .handle(request);
         return request;
     }
 

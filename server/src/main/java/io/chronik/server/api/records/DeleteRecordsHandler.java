@@ -8,7 +8,10 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.AsyncResponses;
+import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.partitions.PartitionMaintenance;
+import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.util.ArrayList;
@@ -34,13 +37,19 @@ public final class DeleteRecordsHandler implements ApiHandler {
     private final PartitionLookup lookup;
     private final TopicSettingsSource settings;
     private final RemovalGuard guard;
+    private final RemoteStorage remote;
     private final Executor workers;
 
     public DeleteRecordsHandler(
-            PartitionLookup lookup, TopicSettingsSource settings, RemovalGuard guard, Executor workers) {
+            PartitionLookup lookup,
+            TopicSettingsSource settings,
+            RemovalGuard guard,
+            RemoteStorage remote,
+            Executor workers) {
         this.lookup = lookup;
         this.settings = settings;
         this.guard = guard;
+        this.remote = remote;
         this.workers = workers;
     }
 
@@ -92,6 +101,11 @@ public final class DeleteRecordsHandler implements ApiHandler {
                                     afterwards.run();
                                     new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
                                 }
+                                case Partition.DeleteRecordsResult.Tiered(long offset) -> {
+                                    var _ = deleteTiered(replica, offset, timeoutMs, slot)
+                                            .thenRun(afterwards)
+                                            .thenRun(() -> done.complete(null));
+                                }
                                 case Partition.DeleteRecordsResult result -> {
                                     fail(slot, errorOf(result));
                                     done.complete(null);
@@ -102,6 +116,28 @@ public final class DeleteRecordsHandler implements ApiHandler {
                 yield done;
             }
         };
+    }
+
+    /// Every later leader has the start offset from the metadata, so there is no need to wait for the followers.
+    private CompletableFuture<Void> deleteTiered(
+            Partition replica, long offset, int timeoutMs, DeleteRecordsPartitionResult slot) {
+        CompletableFuture<Long> committed =
+                remote.deleteRecords(replica, offset).copy();
+        Lane.Timer timer = replica.lane()
+                .after(
+                        Math.max(0, timeoutMs),
+                        () -> committed.completeExceptionally(Errors.REQUEST_TIMED_OUT.exception()));
+        return committed.handleAsync(
+                (startOffset, failure) -> {
+                    timer.cancel();
+                    if (failure != null) fail(slot, ErrorMapping.of(failure));
+                    else {
+                        slot.setLowWatermark(startOffset);
+                        PartitionMaintenance.deleteOldSegments(replica, startOffset);
+                    }
+                    return null;
+                },
+                workers);
     }
 
     private static CompletableFuture<Void> failed(DeleteRecordsPartitionResult slot, Errors error) {
@@ -115,7 +151,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
 
     private static Errors errorOf(Partition.DeleteRecordsResult result) {
         return switch (result) {
-            case Partition.DeleteRecordsResult.Deleted _ -> Errors.NONE;
+            case Partition.DeleteRecordsResult.Deleted _, Partition.DeleteRecordsResult.Tiered _ -> Errors.NONE;
             case Partition.DeleteRecordsResult.OutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
             case Partition.DeleteRecordsResult.NotLeader _ -> Errors.NOT_LEADER_OR_FOLLOWER;
             case Partition.DeleteRecordsResult.ReadOnly _ -> Errors.POLICY_VIOLATION;

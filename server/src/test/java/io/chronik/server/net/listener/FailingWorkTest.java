@@ -30,6 +30,7 @@ import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.RequestCorpus.Sample;
+import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.netty.buffer.ByteBuf;
@@ -58,6 +59,7 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.server.util.timer.Timer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -227,7 +229,8 @@ class FailingWorkTest {
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
         apis.add(
                 ApiKeys.DELETE_RECORDS,
-                new DeleteRecordsHandler(lookup, new NoSettings(), RemovalGuard.NONE, this::runElsewhere));
+                new DeleteRecordsHandler(
+                        lookup, new NoSettings(), RemovalGuard.NONE, RemoteStorage.NONE, this::runElsewhere));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(

@@ -1,0 +1,94 @@
+package io.chronik.metadata.codec;
+
+import io.chronik.metadata.TierCommand;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.StoreClaim;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/// The fields of each [TierCommand] on disk.
+final class TierFormat {
+    private TierFormat() {}
+
+    static void write(FieldWriter out, TierCommand command) {
+        switch (command) {
+            case TierCommand.SetRemoteLog(Uuid topicId, int partition, RemoteLog log) -> {
+                out.uuid("topicId", topicId);
+                out.number("partition", partition);
+                write(out, log);
+            }
+            case TierCommand.SetStoreClaim(StoreClaim claim) -> {
+                out.string("url", claim.url());
+                out.number("generation", claim.generation());
+                out.uuid("token", claim.token());
+                out.uuid("previousToken", claim.previousToken());
+            }
+        }
+    }
+
+    private static void write(FieldWriter out, RemoteLog log) {
+        out.number("logVersion", log.version());
+        out.string("mode", log.mode().name());
+        out.number("startOffset", log.startOffset());
+        out.number("endOffset", log.endOffset());
+        out.number("lastEpoch", log.lastEpoch());
+        out.number("sizeBytes", log.sizeBytes());
+        out.number("newestMs", log.newestMs());
+        log.manifest().ifPresent(manifest -> {
+            out.string("manifestUrl", manifest.url());
+            out.string("manifestKey", manifest.key());
+        });
+        out.objects("open", log.open(), (fields, open) -> {
+            fields.number("producerId", open.producerId());
+            fields.number("producerEpoch", open.producerEpoch());
+            fields.number("firstOffset", open.firstOffset());
+        });
+        out.flag("cut", log.cut());
+        out.flag("compacted", log.compacted());
+        out.number("copiedMs", log.copiedMs());
+    }
+
+    /// Null if `type` belongs to another family.
+    static @Nullable TierCommand read(String type, FieldReader in) {
+        return switch (type) {
+            case "SetRemoteLog" -> new TierCommand.SetRemoteLog(in.uuid("topicId"), in.int32("partition"), log(in));
+            case "SetStoreClaim" ->
+                new TierCommand.SetStoreClaim(new StoreClaim(
+                        in.string("url"), in.number("generation"), in.uuid("token"), in.uuid("previousToken")));
+            default -> null;
+        };
+    }
+
+    private static RemoteLog log(FieldReader in) {
+        return new RemoteLog(
+                in.number("logVersion"),
+                mode(in.string("mode")),
+                in.number("startOffset"),
+                in.number("endOffset"),
+                in.int32("lastEpoch"),
+                in.number("sizeBytes"),
+                in.number("newestMs"),
+                in.has("manifestKey")
+                        ? Optional.of(new ObjectAddress(in.string("manifestUrl"), in.string("manifestKey")))
+                        : Optional.empty(),
+                in.objects("open", TierFormat::open),
+                in.flag("cut"),
+                in.flag("compacted"),
+                in.number("copiedMs"));
+    }
+
+    private static RemoteLog.OpenTransaction open(FieldReader in) {
+        int epoch = in.int32("producerEpoch");
+        if (epoch != (short) epoch) throw new MalformedCommand("invalid producer epoch: " + epoch);
+        return new RemoteLog.OpenTransaction(in.number("producerId"), (short) epoch, in.number("firstOffset"));
+    }
+
+    private static RemoteLog.Mode mode(String name) {
+        for (RemoteLog.Mode known : RemoteLog.Mode.values()) {
+            if (known.name().equals(name)) return known;
+        }
+        throw new MalformedCommand("unknown mode of a remote log: " + name);
+    }
+}

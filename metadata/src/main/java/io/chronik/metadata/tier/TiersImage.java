@@ -1,0 +1,42 @@
+package io.chronik.metadata.tier;
+
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/// The object store in the metadata. Immutable. A topic in the trash keeps its remote logs.
+///
+/// @param logs by topic id and partition
+public record TiersImage(PMap<Uuid, PMap<Integer, RemoteLog>> logs, Optional<StoreClaim> claim) {
+    public static final TiersImage EMPTY = new TiersImage(HashTreePMap.empty(), Optional.empty());
+
+    /// [RemoteLog#NONE] if the partition has never been copied.
+    public RemoteLog remoteLog(Uuid topicId, int partition) {
+        PMap<Integer, RemoteLog> ofTopic = logs.get(topicId);
+        return ofTopic == null ? RemoteLog.NONE : ofTopic.getOrDefault(partition, RemoteLog.NONE);
+    }
+
+    public TiersImage with(Uuid topicId, int partition, RemoteLog log) {
+        PMap<Integer, RemoteLog> ofTopic = logs.getOrDefault(topicId, HashTreePMap.empty());
+        return withLogs(logs.plus(topicId, ofTopic.plus(partition, log)));
+    }
+
+    public TiersImage with(StoreClaim changed) {
+        return new TiersImage(logs, Optional.of(changed));
+    }
+
+    public TiersImage withoutTopic(Uuid topicId) {
+        return logs.containsKey(topicId) ? withLogs(logs.minus(topicId)) : this;
+    }
+
+    /// A topic is restored from the trash, possibly with a new id.
+    public TiersImage moved(Uuid topicId, Uuid newId) {
+        PMap<Integer, RemoteLog> ofTopic = logs.get(topicId);
+        return ofTopic == null ? this : withLogs(logs.minus(topicId).plus(newId, ofTopic));
+    }
+
+    private TiersImage withLogs(PMap<Uuid, PMap<Integer, RemoteLog>> changed) {
+        return new TiersImage(changed, claim);
+    }
+}

@@ -1,0 +1,47 @@
+package io.chronik.replication;
+
+import io.chronik.log.read.LogView;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Makes a new leader's log continue the partition's copy in the object store. After a clean election it already does.
+/// After a restore or an unclean election, the log can end before the copy does, or differ from it.
+final class RemoteContinuation {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteContinuation.class);
+
+    private RemoteContinuation() {}
+
+    /// Empties a log that lacks the end of the copy, so that no offset is given out twice. Call it before the leader
+    /// epoch begins.
+    static void alignLog(ReplicaState replica) {
+        RemotePart remote = replica.remote();
+        if (!remote.isServed() || continues(replica.log.view(), remote)) return;
+        LOG.atLevel(remote.cut() ? Level.DEBUG : Level.WARN)
+                .addKeyValue("partition", replica.id)
+                .addKeyValue("endOffset", replica.log.view().endOffset())
+                .addKeyValue("remoteEndOffset", remote.endOffset())
+                .log("the new leader lacks records that are in the object store; its log continues after them");
+        replica.uncommit(remote.endOffset());
+        replica.restartAt(remote.endOffset());
+    }
+
+    private static boolean continues(LogView log, RemotePart remote) {
+        if (log.endOffset() < remote.endOffset()) return false;
+        if (remote.lastEpoch() < 0 || log.startOffset() >= remote.endOffset()) return true;
+        return log.epochAt(remote.endOffset() - 1).orElse(-1) == remote.lastEpoch();
+    }
+
+    /// Aborts the copy's open transactions whose markers were lost. The log may not know them, so `read_committed`
+    /// consumers would otherwise take them for committed. Call it after the leader epoch has begun.
+    static void abortCutTransactions(ReplicaState replica) {
+        RemotePart remote = replica.remote();
+        Assignment assignment = replica.assignment();
+        boolean mayLackMarkers = remote.cut() || assignment.uncleanEpoch() > remote.lastEpoch();
+        // A log that starts above the copy's end may have deleted the markers.
+        boolean hasRest = replica.log.view().startOffset() <= remote.endOffset();
+        if (!remote.isServed() || remote.open().isEmpty() || !mayLackMarkers || !hasRest) return;
+        replica.log.abortCutTransactions(
+                remote.open(), remote.endOffset(), assignment.leaderEpoch(), replica.wallClock.nowMs());
+    }
+}
