@@ -1,5 +1,6 @@
 package io.chronik.metadata.link;
 
+import io.chronik.metadata.config.TieringConfig;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +24,9 @@ public final class MirrorRules {
 
     /// Whether a topic config follows the source. The others can be changed here at any time.
     public static boolean isFollowed(String config) {
-        return !LOCAL_CONFIGS.contains(config) && !config.startsWith("chronik.");
+        return !LOCAL_CONFIGS.contains(config)
+                && !TieringConfig.TOPIC_SETTINGS.contains(config)
+                && !config.startsWith("chronik.");
     }
 
     /// Why the topic cannot be deleted now, if it cannot.

@@ -68,7 +68,7 @@ class KafkaConfigCatalogTest {
         min.cleanable.dirty.ratio      | 1.5             | must be between 0 and 1
         unclean.leader.election.enable | maybe           | must be true or false
         flush.messages                 | 1               | -
-        remote.storage.enable          | true            | must be false
+        remote.storage.enable          | true            | -
         leader.replication.throttled.replicas | 0:1,1:2  | -
         leader.replication.throttled.replicas | *        | -
         leader.replication.throttled.replicas | a        | must be * or a list of partition:node

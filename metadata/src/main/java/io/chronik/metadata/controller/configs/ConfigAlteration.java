@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
@@ -34,6 +35,7 @@ public final class ConfigAlteration {
     /// A per-node config.
     public static final String DRAIN = "chronik.node.drain";
 
+    private static final String DEFAULT_CLEANUP_POLICY = "log.cleanup.policy";
     private static final List<String> SINCE_QUEUES = List.of(MemoryKind.QUEUES.setting(), MemoryKind.CLIENTS.setting());
 
     private final ControllerSettings settings;
@@ -97,7 +99,13 @@ public final class ConfigAlteration {
         boolean drains = ofNode && "true".equalsIgnoreCase(changed.get(DRAIN));
         if (drains) admission.admitDrain(nodeId(resource.name()));
         admit(resource, changed, gone);
-        add(new Command.SetConfig(resource, changed, gone.stream().sorted().toList()));
+        Command change =
+                new Command.SetConfig(resource, changed, gone.stream().sorted().toList());
+        if (changed.containsKey(DEFAULT_CLEANUP_POLICY) || gone.contains(DEFAULT_CLEANUP_POLICY)) {
+            new TieringCheck(image.apply(change), settings, catalog)
+                    .checkDefaults(ofNode ? nodeId(resource.name()) : -1);
+        }
+        add(change);
         if (changed.containsKey(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)) electLeaderless(resource);
         if (ofNode && (changed.containsKey(DRAIN) || gone.contains(DRAIN))) drain(resource, drains);
     }
@@ -109,8 +117,9 @@ public final class ConfigAlteration {
         if (resource.type() == ConfigResource.Type.TOPIC) {
             InternalTopics.checkConfigs(resource.name(), after);
             SchemaValidationCheck.check(image, current(resource), after);
-            image.topic(resource.name())
-                    .ifPresent(topic -> MirrorRules.checkConfigs(image.links(), topic.id(), current(resource), after));
+            Uuid id = image.topic(resource.name()).orElseThrow().id();
+            MirrorRules.checkConfigs(image.links(), id, current(resource), after);
+            new TieringCheck(image, settings, catalog).checkTopic(resource.name(), id, current(resource), after);
         }
         admission.admitConfigs(resource, current(resource), after);
     }

@@ -6,6 +6,7 @@ import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CO
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.links.SourceTopic.Config;
 import io.chronik.metadata.controller.links.SourceTopic.Origin;
@@ -90,6 +91,8 @@ public final class MirrorConfigs {
         ConfigKey key = catalog.find(TOPIC, name).orElse(null);
         if (key == null) return Optional.of("Chronik does not have this setting");
         if (!key.honoured()) return Optional.of("it has no effect in Chronik");
+        if (TieringConfig.TOPIC_SETTINGS.contains(name))
+            return Optional.of("a mirror keeps all its records on the local disks; set it after the promotion");
         if (name.endsWith(".throttled.replicas")) return Optional.of("it refers to the source's brokers");
         if (name.startsWith("chronik.") && (name.contains(".schema.") || name.contains(".subject.")))
             return Optional.of("it needs the source's schemas; import them, then set it here");

@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
+import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -208,6 +209,7 @@ public final class CreateTopics {
         TrashSettings.checkSupported(image, configs.keySet());
         InternalTopics.checkConfigs(topic.name(), configs);
         SchemaValidationCheck.check(image, Map.of(), configs);
+        new TieringCheck(image, settings, catalog).checkTopic(topic.name(), Uuid.ZERO_UUID, Map.of(), configs);
         return configs;
     }
 

@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
+import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.partitions.RestoredPartitions;
 import io.chronik.metadata.memory.MetadataAdmission;
@@ -135,6 +136,7 @@ public final class RestoreDecision {
         SortedMap<String, String> configs = new TreeMap<>(topic.configs());
         configs.putAll(request.configs());
         SchemaValidationCheck.check(image, topic.configs(), configs);
+        new TieringCheck(image, settings, catalog).checkTopic(request.name(), topic.id(), topic.configs(), configs);
         return configs;
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.links;
 
+import static io.chronik.metadata.controller.Images.CATALOG;
 import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
 import static io.chronik.metadata.controller.links.LinkedCluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +41,22 @@ class MirrorTopicsTest {
         cluster.follow(topic("orders", 1, WEEK, new Config("cleanup.policy", "delete", Origin.DEFAULT)));
 
         assertThat(cluster.configsOf("orders")).isEqualTo(Map.of("retention.ms", "604800000"));
+    }
+
+    @Test
+    void theMirrorOfATieredTopicIsNotTieredAndSaysSo() {
+        var tiered = topic(
+                "orders",
+                1,
+                WEEK,
+                new Config("remote.storage.enable", "true", Origin.TOPIC),
+                new Config("local.retention.ms", "5", Origin.BROKER));
+
+        assertThat(cluster.follow(tiered, tiered)).isEmpty();
+
+        assertThat(cluster.configsOf("orders")).containsOnlyKeys("retention.ms");
+        var configs = new MirrorConfigs(CATALOG, cluster.settings.effective(CATALOG, cluster.image));
+        assertThat(configs.dropped(tiered).get("remote.storage.enable=true")).contains("after the promotion");
     }
 
     @Test

@@ -40,7 +40,9 @@ final class ForeignSettings {
                             + " metrics.jmx.whitelist offsets.commit.required.acks password.encoder.*"
                             + " replica.lag.max.messages reserved.broker.max.id unstable.metadata.versions.enable",
                     "Kafka 4 no longer has it"),
-            new Family("remote.log.metadata.* rlmm.config.* rsm.config.*", "Chronik has no tiered storage"),
+            new Family(
+                    "remote.log.metadata.* rlmm.config.* rsm.config.*",
+                    "Chronik needs no plugins for tiered storage; set chronik.storage.url"),
             new Family(
                     "cruise.control.* kafka.csv.metrics.* kafka.graphite.metrics.* metrics.context.*"
                             + " metrics.jmx.exclude metrics.jmx.include prometheus.metrics.reporter.*",

@@ -33,7 +33,7 @@ class ReportedSettingsTest {
         advertised.host.name=kafka                         | advertised.listeners replaces it
         port=9092                                          | listeners replaces it
         confluent.license.topic.replication.factor=1       | Confluent Platform
-        rlmm.config.remote.log.metadata.topic.min.isr=1    | no tiered storage
+        rlmm.config.remote.log.metadata.topic.min.isr=1    | set chronik.storage.url
         cruise.control.metrics.topic.auto.create=true      | no metrics reporters
         max.request.size=5                                 | a property of clients
         chronik.node.drain=true                            | only as a dynamic setting
