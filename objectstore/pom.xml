@@ -16,7 +16,7 @@
 
   <build>
     <plugins>
-      <!-- The share coordinator on lanes, for the simulator. -->
+      <!-- A store on the heap, and an S3 server with faults, for the tests of other modules. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
