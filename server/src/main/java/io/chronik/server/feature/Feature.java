@@ -1,18 +1,20 @@
 package io.chronik.server.feature;
 
+import java.util.function.Consumer;
 import io.chronik.server.config.NodeSettings;
 import java.util.List;
 
 /// A part of the product that plugs into a node. A module declares its feature in
 /// `META-INF/services/io.chronik.server.feature.Feature`, and each node gets an instance of its own.
 ///
-/// The node calls three phases in this order, on the thread that starts it. Each phase is called for all features
+/// The node calls four phases in this order, on the thread that starts it. Each phase is called for all features
 /// before the next begins.
 ///
 /// | phase | the node | a feature contributes |
 /// |---|---|---|
 /// | [#configure] | has bound no port and written nothing | HTTP routes, metrics, health checks |
 /// | [#install] | has metadata and enforces ACLs, but serves no request | request handlers, coordinators, listeners |
+/// | [#prepare] | is registered and has its replicas, but serves no client | work that clients must wait for |
 /// | [#start] | serves clients | background work |
 ///
 /// An exception from a phase fails the start. To be stopped, a feature passes what it opens to [Lifecycle#onStop]:
@@ -40,6 +42,9 @@ public interface Feature {
     default void configure(NodeContext node) throws Exception {}
 
     default void install(ClusterContext cluster) throws Exception {}
+
+    /// May block. `waitsFor` takes the reason, which `/readyz` and the log show.
+    default void prepare(ClusterContext cluster, Consumer<String> waitsFor) throws Exception {}
 
     default void start(ServingContext serving) throws Exception {}
 }

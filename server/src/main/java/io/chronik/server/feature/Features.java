@@ -1,5 +1,6 @@
 package io.chronik.server.feature;
 
+import java.util.function.Consumer;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.startup.StartFailure;
 import java.util.ArrayList;
@@ -68,6 +69,10 @@ public final class Features {
 
     public void install(ClusterContext cluster) throws Exception {
         for (Feature feature : all) feature.install(cluster);
+    }
+
+    public void prepare(ClusterContext cluster, Consumer<String> waitsFor) throws Exception {
+        for (Feature feature : all) feature.prepare(cluster, waitsFor);
     }
 
     public void start(ServingContext serving) throws Exception {

@@ -31,6 +31,15 @@ public record InternalFormats(
         ByteBuffer withOffset(ByteBuffer value, long offset);
     }
 
+    /// `__consumer_offsets` in a restore from a backup, after which no client of the old cluster returns.
+    public interface Groups extends Offsets {
+        /// Like [#withOffset], as if committed at `nowMs`, so that it does not expire before its group is back.
+        ByteBuffer renewed(ByteBuffer value, long offset, long nowMs);
+
+        /// The records that remove all members from their groups, given the newest value of every key.
+        List<SimpleRecord> removeMembers(Map<ByteBuffer, ByteBuffer> state, long nowMs);
+    }
+
     /// `__transaction_state`
     public interface Transactions {
         TransactionOutcomes.CoordinatorState state(ByteBuffer key, ByteBuffer value);

@@ -207,7 +207,7 @@ public final class LogRepair {
     }
 
     /// A record that cannot be parsed must not stop a recovery. Its coordinator reports it.
-    private static <T> Optional<T> parsed(Supplier<Optional<T>> parse) {
+    static <T> Optional<T> parsed(Supplier<Optional<T>> parse) {
         try {
             return parse.get();
         } catch (RuntimeException unreadable) {

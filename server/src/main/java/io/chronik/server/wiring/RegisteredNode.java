@@ -40,6 +40,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
     public ServingContext serve(UnaryOperator<RequestHandler> aroundRequests, StallProtection stalls) throws Exception {
         ConfiguredNode node = installed.joined().resources().node();
         NodeMembership membership = installed.joined().membership();
+        prepareFeatures(node, membership);
         SocketServer clients = new ClientListeners(installed).open(aroundRequests);
         clients.closedExternallyWhile(stalls::mayHaveClosedConnections);
         membership.admitThrough(clients);
@@ -56,5 +57,14 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
         node.features().start(serving);
         node.readiness().dependsOn(check::obstacle);
         return serving;
+    }
+
+    private void prepareFeatures(ConfiguredNode node, NodeMembership membership) throws Exception {
+        try {
+            node.features().prepare(installed.cluster(), node.readiness()::waitsFor);
+        } catch (Exception failure) {
+            membership.close();
+            throw failure;
+        }
     }
 }

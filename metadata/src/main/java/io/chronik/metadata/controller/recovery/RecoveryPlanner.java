@@ -39,7 +39,7 @@ public final class RecoveryPlanner {
     /// For the metadata offset, from which node epochs are taken.
     static final long OFFSET_SKIP = 100_000_000;
 
-    static final long PRODUCER_ID_SKIP = 1_000_000_000;
+    public static final long PRODUCER_ID_SKIP = 1_000_000_000;
 
     private static final Comparator<Survivor.Log> NEWEST_LAST = Comparator.comparingInt(Survivor.Log::lastEpoch)
             .thenComparingLong(Survivor.Log::endOffset)

@@ -11,17 +11,17 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
 /// Assigns the replicas of new partitions, either automatically or as the client specifies.
-final class NewPartitions {
+public final class NewPartitions {
     private static final String ALL_FENCED = " are fenced or in controlled shutdown.";
 
     private final ClusterImage image;
 
-    NewPartitions(ClusterImage image) {
+    public NewPartitions(ClusterImage image) {
         this.image = image;
     }
 
     /// @throws InvalidReplicationFactorException when there are too few nodes
-    List<PartitionImage> placed(int firstPartition, int count, int replicationFactor, long seed) {
+    public List<PartitionImage> placed(int firstPartition, int count, int replicationFactor, long seed) {
         List<PartitionImage> partitions = new ArrayList<>(count);
         for (List<Integer> replicas : new ReplicaPlacer(image, seed).place(firstPartition, count, replicationFactor)) {
             partitions.add(PartitionImage.fresh(replicas, live(replicas)));
