@@ -1,8 +1,10 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.metadata.tier.TopicOrigin;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -30,6 +32,17 @@ final class SampleTiers {
         return List.of(
                 new TierCommand.SetStoreClaim(new StoreClaim("s3://bucket/prefix", 4, new Uuid(1, 2), new Uuid(3, 4))),
                 new TierCommand.SetRemoteLog(TOPIC, 0, tiered),
-                new TierCommand.SetRemoteLog(TOPIC, 1, RemoteLog.NONE));
+                new TierCommand.SetRemoteLog(TOPIC, 1, RemoteLog.NONE),
+                new TierCommand.SetClusterRestore(new ClusterRestore(
+                        "s3://old/prefix", "backups/a.point", "old", 5, 9, true, false, List.of("A note."))),
+                new TierCommand.SetTopicOrigin(
+                        TOPIC,
+                        new TopicOrigin(
+                                "s3://old/prefix",
+                                "orders",
+                                6,
+                                9,
+                                List.of(new TopicOrigin.Range(10, 900, 5, tiered.open())),
+                                List.of("A note."))));
     }
 }

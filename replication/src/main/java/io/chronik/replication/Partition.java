@@ -3,11 +3,13 @@ package io.chronik.replication;
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -375,9 +377,11 @@ public final class Partition {
     }
 
     /// Appends batches from a backup in the same way as [#appendMirrored]. They become durable in the background.
+    /// A last call after that, without batches, makes sure that the log starts where the backup does.
     public MirrorResult appendLoaded(ByteBuffer batches, long endOffset, int leaderEpoch) {
         if (!isLoading() || !waitsToLead(leaderEpoch)) return new MirrorResult.NotMirroring();
         try {
+            startLoadedLog(batches);
             return switch (replica.log.appendMirrored(batches, endOffset, leaderEpoch, replica.wallClock.nowMs())) {
                 case FollowerAppend.Appended _ -> new MirrorResult.Done();
                 case FollowerAppend.Rejected(String why) -> new MirrorResult.Invalid(why);
@@ -388,6 +392,17 @@ public final class Partition {
             replica.syncIfNeeded();
             replica.publish();
         }
+    }
+
+    /// The backup's start offset may be inside its first batch. The log then starts at that batch until it is durable.
+    private void startLoadedLog(ByteBuffer batches) {
+        long startOffset = replica.remote().startOffset();
+        long firstOffset = BatchHeader.isWhole(batches, batches.position())
+                ? Math.min(startOffset, BatchHeader.baseOffset(batches, batches.position()))
+                : startOffset;
+        LogView log = replica.log.view();
+        if (log.endOffset() < firstOffset) replica.restartAt(firstOffset);
+        else if (log.startOffset() < startOffset && log.durableEndOffset() >= startOffset) replica.startAt(startOffset);
     }
 
     /// Begins to lead, which aborts the loaded transactions that are open. False if `leaderEpoch` is over.

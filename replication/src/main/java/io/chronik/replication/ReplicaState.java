@@ -181,6 +181,12 @@ final class ReplicaState {
         highWatermark = Math.min(highWatermark, endOffset);
     }
 
+    /// Everything below `offset`, which is in the log, was committed and has been deleted.
+    void startAt(long offset) {
+        log.advanceStartOffset(offset);
+        highWatermark = Math.max(highWatermark, offset);
+    }
+
     /// Empties the log and starts it at `offset`. Everything below was committed and has been deleted.
     void restartAt(long offset) {
         log.restartAt(offset);

@@ -1,15 +1,15 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.server.recovery.InternalFormats;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import io.chronik.server.recovery.InternalFormats;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.coordinator.group.generated.CoordinatorRecordType;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
@@ -21,15 +21,15 @@ public final class StoredOffsets implements InternalFormats.Groups {
     private static final short LAST_COMMIT_TYPE = 1;
     /// The records of one member, in the order in which the coordinator expects their tombstones.
     private static final List<CoordinatorRecordType> MEMBER_TYPES = List.of(
-CoordinatorRecordType.CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT,
-CoordinatorRecordType.SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT,
-CoordinatorRecordType.STREAMS_GROUP_CURRENT_MEMBER_ASSIGNMENT,
-CoordinatorRecordType.CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER,
-CoordinatorRecordType.SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER,
-CoordinatorRecordType.STREAMS_GROUP_TARGET_ASSIGNMENT_MEMBER,
-CoordinatorRecordType.CONSUMER_GROUP_MEMBER_METADATA,
-CoordinatorRecordType.SHARE_GROUP_MEMBER_METADATA,
-CoordinatorRecordType.STREAMS_GROUP_MEMBER_METADATA);
+            CoordinatorRecordType.CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT,
+            CoordinatorRecordType.SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT,
+            CoordinatorRecordType.STREAMS_GROUP_CURRENT_MEMBER_ASSIGNMENT,
+            CoordinatorRecordType.CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER,
+            CoordinatorRecordType.SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER,
+            CoordinatorRecordType.STREAMS_GROUP_TARGET_ASSIGNMENT_MEMBER,
+            CoordinatorRecordType.CONSUMER_GROUP_MEMBER_METADATA,
+            CoordinatorRecordType.SHARE_GROUP_MEMBER_METADATA,
+            CoordinatorRecordType.STREAMS_GROUP_MEMBER_METADATA);
 
     @Override
     public Optional<InternalFormats.Offsets.Key> key(ByteBuffer key) {

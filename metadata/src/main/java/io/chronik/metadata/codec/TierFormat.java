@@ -1,9 +1,11 @@
 package io.chronik.metadata.codec;
 
 import io.chronik.metadata.TierCommand;
+import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.metadata.tier.TopicOrigin;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,11 @@ final class TierFormat {
                 out.uuid("token", claim.token());
                 out.uuid("previousToken", claim.previousToken());
             }
+            case TierCommand.SetClusterRestore(ClusterRestore restore) -> write(out, restore);
+            case TierCommand.SetTopicOrigin(Uuid topicId, TopicOrigin origin) -> {
+                out.uuid("topicId", topicId);
+                write(out, origin);
+            }
         }
     }
 
@@ -40,14 +47,41 @@ final class TierFormat {
             out.string("manifestUrl", manifest.url());
             out.string("manifestKey", manifest.key());
         });
-        out.objects("open", log.open(), (fields, open) -> {
-            fields.number("producerId", open.producerId());
-            fields.number("producerEpoch", open.producerEpoch());
-            fields.number("firstOffset", open.firstOffset());
-        });
+        out.objects("open", log.open(), TierFormat::writeOpen);
         out.flag("cut", log.cut());
         out.flag("compacted", log.compacted());
         out.number("copiedMs", log.copiedMs());
+    }
+
+    private static void writeOpen(FieldWriter out, RemoteLog.OpenTransaction open) {
+        out.number("producerId", open.producerId());
+        out.number("producerEpoch", open.producerEpoch());
+        out.number("firstOffset", open.firstOffset());
+    }
+
+    private static void write(FieldWriter out, ClusterRestore restore) {
+        out.string("url", restore.url());
+        out.string("pointKey", restore.pointKey());
+        out.string("sourceClusterId", restore.sourceClusterId());
+        out.number("recoveryPointMs", restore.recoveryPointMs());
+        out.number("startedMs", restore.startedMs());
+        out.flag("wasProtected", restore.wasProtected());
+        out.flag("complete", restore.isComplete());
+        out.strings("notes", restore.notes());
+    }
+
+    private static void write(FieldWriter out, TopicOrigin origin) {
+        out.string("url", origin.url());
+        out.string("name", origin.name());
+        out.number("pointMs", origin.pointMs());
+        out.number("restoredMs", origin.restoredMs());
+        out.objects("partitions", origin.partitions(), (fields, range) -> {
+            fields.number("startOffset", range.startOffset());
+            fields.number("endOffset", range.endOffset());
+            fields.number("completeMs", range.completeMs());
+            fields.objects("cut", range.cut(), TierFormat::writeOpen);
+        });
+        out.strings("notes", origin.notes());
     }
 
     /// Null if `type` belongs to another family.
@@ -57,6 +91,8 @@ final class TierFormat {
             case "SetStoreClaim" ->
                 new TierCommand.SetStoreClaim(new StoreClaim(
                         in.string("url"), in.number("generation"), in.uuid("token"), in.uuid("previousToken")));
+            case "SetClusterRestore" -> new TierCommand.SetClusterRestore(restore(in));
+            case "SetTopicOrigin" -> new TierCommand.SetTopicOrigin(in.uuid("topicId"), origin(in));
             default -> null;
         };
     }
@@ -90,5 +126,33 @@ final class TierFormat {
             if (known.name().equals(name)) return known;
         }
         throw new MalformedCommand("unknown mode of a remote log: " + name);
+    }
+
+    private static ClusterRestore restore(FieldReader in) {
+        return new ClusterRestore(
+                in.string("url"),
+                in.string("pointKey"),
+                in.string("sourceClusterId"),
+                in.number("recoveryPointMs"),
+                in.number("startedMs"),
+                in.flag("wasProtected"),
+                in.flag("complete"),
+                in.strings("notes"));
+    }
+
+    private static TopicOrigin origin(FieldReader in) {
+        return new TopicOrigin(
+                in.string("url"),
+                in.string("name"),
+                in.number("pointMs"),
+                in.number("restoredMs"),
+                in.objects(
+                        "partitions",
+                        range -> new TopicOrigin.Range(
+                                range.number("startOffset"),
+                                range.number("endOffset"),
+                                range.number("completeMs"),
+                                range.objects("cut", TierFormat::open))),
+                in.strings("notes"));
     }
 }

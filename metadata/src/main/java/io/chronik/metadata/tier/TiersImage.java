@@ -8,8 +8,9 @@ import org.pcollections.PMap;
 /// The object store in the metadata. Immutable. A topic in the trash keeps its remote logs.
 ///
 /// @param logs by topic id and partition
-public record TiersImage(PMap<Uuid, PMap<Integer, RemoteLog>> logs, Optional<StoreClaim> claim) {
-    public static final TiersImage EMPTY = new TiersImage(HashTreePMap.empty(), Optional.empty());
+public record TiersImage(
+        PMap<Uuid, PMap<Integer, RemoteLog>> logs, Optional<StoreClaim> claim, RestoresImage restores) {
+    public static final TiersImage EMPTY = new TiersImage(HashTreePMap.empty(), Optional.empty(), RestoresImage.EMPTY);
 
     /// [RemoteLog#NONE] if the partition has never been copied.
     public RemoteLog remoteLog(Uuid topicId, int partition) {
@@ -23,20 +24,26 @@ public record TiersImage(PMap<Uuid, PMap<Integer, RemoteLog>> logs, Optional<Sto
     }
 
     public TiersImage with(StoreClaim changed) {
-        return new TiersImage(logs, Optional.of(changed));
+        return new TiersImage(logs, Optional.of(changed), restores);
+    }
+
+    public TiersImage with(RestoresImage changed) {
+        return new TiersImage(logs, claim, changed);
     }
 
     public TiersImage withoutTopic(Uuid topicId) {
-        return logs.containsKey(topicId) ? withLogs(logs.minus(topicId)) : this;
+        return logs.containsKey(topicId) ? withLogs(logs.minus(topicId)).with(restores.withoutTopic(topicId)) : this;
     }
 
     /// A topic is restored from the trash, possibly with a new id.
     public TiersImage moved(Uuid topicId, Uuid newId) {
         PMap<Integer, RemoteLog> ofTopic = logs.get(topicId);
-        return ofTopic == null ? this : withLogs(logs.minus(topicId).plus(newId, ofTopic));
+        return ofTopic == null
+                ? this
+                : withLogs(logs.minus(topicId).plus(newId, ofTopic)).with(restores.moved(topicId, newId));
     }
 
     private TiersImage withLogs(PMap<Uuid, PMap<Integer, RemoteLog>> changed) {
-        return new TiersImage(changed, claim);
+        return new TiersImage(changed, claim, restores);
     }
 }

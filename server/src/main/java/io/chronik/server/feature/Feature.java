@@ -1,8 +1,8 @@
 package io.chronik.server.feature;
 
-import java.util.function.Consumer;
 import io.chronik.server.config.NodeSettings;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A part of the product that plugs into a node. A module declares its feature in
 /// `META-INF/services/io.chronik.server.feature.Feature`, and each node gets an instance of its own.

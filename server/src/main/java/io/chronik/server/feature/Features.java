@@ -1,6 +1,5 @@
 package io.chronik.server.feature;
 
-import java.util.function.Consumer;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.startup.StartFailure;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// The features of one node, in the order in which they are called: the [SecurityProvider], then the others by name.
 public final class Features {
