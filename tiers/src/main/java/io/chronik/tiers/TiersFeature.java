@@ -1,0 +1,77 @@
+package io.chronik.tiers;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.base.Lazy;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.Partition;
+import io.chronik.replication.RemotePart;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.node.NodeTiers;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/// Adds tiered storage, backup and restore to a node. The rest is loaded only if the node has an object store, or when
+/// the metadata first has a remote log.
+public final class TiersFeature implements Feature, RemoteStorage {
+    private volatile @Nullable Lazy<NodeTiers> tiers;
+
+    // Guarded by this object's monitor.
+    private boolean isFollowing;
+    private @Nullable ServingContext serving;
+
+    @Override
+    public String name() {
+        return "tiers";
+    }
+
+    @Override
+    public void install(ClusterContext cluster) {
+        tiers = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeTiers(cluster)));
+        boolean hasStore = !cluster.node()
+                .config()
+                .settings()
+                .set()
+                .getOrDefault("chronik.storage.url", "")
+                .isBlank();
+        cluster.replicas().useRemoteStorage(this);
+        cluster.metadata().addListener(delta -> onImage(delta, hasStore));
+    }
+
+    private synchronized void onImage(ImageDelta delta, boolean hasStore) {
+        if (isFollowing) tiers().onImage(delta);
+        else if (hasStore || !delta.after().tiers().logs().isEmpty()) {
+            isFollowing = true;
+            tiers().onImage(ImageDelta.whole(ClusterImage.EMPTY, delta.after()));
+            if (serving != null) tiers().onServing(serving);
+        }
+    }
+
+    @Override
+    public synchronized void start(ServingContext context) {
+        // Registered again, so that uploads stop before the replicas close.
+        context.node().lifecycle().onStop(requireNonNull(tiers));
+        serving = context;
+        if (isFollowing) tiers().onServing(context);
+    }
+
+    @Override
+    public RemotePart.Reader reader(TopicIdPartition id, RemoteLog log) {
+        return tiers().reader(id, log);
+    }
+
+    @Override
+    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+        return tiers().deleteRecords(partition, offset);
+    }
+
+    private NodeTiers tiers() {
+        return requireNonNull(tiers).get();
+    }
+}

@@ -1,0 +1,79 @@
+package io.chronik.tiers.node;
+
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.StoreMeter;
+import io.chronik.objectstore.StoreOptions;
+import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.replication.Partition;
+import io.chronik.replication.RemotePart;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.store.Manifests;
+import io.chronik.tiers.store.NodeStores;
+import io.chronik.tiers.store.TierPart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// The parts that a node runs for its object store, and what they share. Building it does no I/O.
+public final class NodeTiers implements TierPart {
+    private final List<TierPart> parts = new ArrayList<>();
+    private final StoreMeter meter = new StoreMeter();
+    private final NodeStores stores;
+
+    public NodeTiers(ClusterContext cluster) {
+        NodeSettings settings = cluster.node().config().settings();
+        Optional<String> url = Optional.ofNullable(settings.set().get("chronik.storage.url"))
+                .filter(text -> !text.isBlank())
+                .map(ObjectStores::normalize);
+        stores = new NodeStores(url, any -> meter.wrap(ObjectStores.open(any, StoreOptions.DEFAULTS)));
+        Manifests manifests = new Manifests(stores);
+        add(new TierPart() {
+            @Override
+            public void onImage(ImageDelta delta) {
+                if (delta.topics().isEmpty()) return;
+                manifests.retain((topicId, partition) -> delta.after()
+                        .topic(topicId)
+                        .filter(topic -> partition < topic.partitions().size())
+                        .filter(topic ->
+                                topic.partitions().get(partition).replicas().contains(cluster.nodeId()))
+                        .isPresent());
+            }
+        });
+    }
+
+    @SuppressWarnings("UnusedReturnValue")
+    private <T extends TierPart> T add(T part) {
+        parts.add(part);
+        return part;
+    }
+
+    public RemotePart.Reader reader(TopicIdPartition id, RemoteLog log) {
+        return RemoteStorage.NONE.reader(id, log);
+    }
+
+    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+        return RemoteStorage.NONE.deleteRecords(partition, offset);
+    }
+
+    @Override
+    public void onImage(ImageDelta delta) {
+        for (TierPart part : parts) part.onImage(delta);
+    }
+
+    @Override
+    public void onServing(ServingContext serving) {
+        for (TierPart part : parts) part.onServing(serving);
+    }
+
+    @Override
+    public void close() {
+        parts.reversed().forEach(TierPart::close);
+        stores.close();
+    }
+}
