@@ -173,7 +173,7 @@ final class Mutants {
                 mutant(
                         "replicas that are open miss their new roles",
                         "PartitionRegistry",
-                        "if (partition != null) roles.assign(partition, state, latest.links());",
+                        "if (partition != null) roles.assign(partition, state, latest);",
                         ""),
                 mutant(
                         "a coordinator serves before its high watermark tells what is committed",

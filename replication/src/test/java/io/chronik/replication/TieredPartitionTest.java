@@ -1,0 +1,213 @@
+package io.chronik.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.log.Batches;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.config.LogSettings.SegmentSettings;
+import io.chronik.log.config.LogSettings.TieringSettings;
+import io.chronik.log.producer.CutTransaction;
+import io.chronik.log.segment.AbortedTransaction;
+import java.util.List;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
+
+/// A replica whose older records are in an object store. The test is the metadata. Each batch gets a segment of its
+/// own.
+class TieredPartitionTest extends OneReplica {
+    private static final long PRODUCER = 7;
+    private static final LogSettings TIERED = LogSettings.defaults()
+            .withSegment(new SegmentSettings(100, 1 << 20, 4096, Long.MAX_VALUE, 0))
+            .withTiering(new TieringSettings(true, -1, 0));
+
+    private final Partition tiered = open(TIERED, 1);
+    private long version;
+
+    private RemotePart served(long startOffset, long endOffset, int lastEpoch, CutTransaction... open) {
+        return new RemotePart(
+                ++version,
+                true,
+                false,
+                startOffset,
+                endOffset,
+                lastEpoch,
+                900,
+                List.of(open),
+                false,
+                PartitionView::log);
+    }
+
+    private static Assignment elected(int epoch, int uncleanEpoch) {
+        return new Assignment(List.of(SELF, OTHER), List.of(SELF), SELF, epoch, epoch, uncleanEpoch);
+    }
+
+    private void write(Partition leader, MemoryRecords records) {
+        leader.append(records, Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+    }
+
+    private void leadWithRecords(int count) {
+        tiered.assign(elected(1, -1));
+        for (int i = 0; i < count; i++) write(tiered, Batches.of(100, "record " + i));
+    }
+
+    @Test
+    void localRetentionDeletesOnlyWhatIsCommittedAsUploaded() {
+        // Given
+        leadWithRecords(5);
+        tiered.deleteOldSegments();
+        long beforeUpload = tiered.view().log().startOffset();
+
+        // When
+        tiered.assignRemote(served(0, 3, 1));
+        tiered.deleteOldSegments();
+
+        // Then
+        assertThat(beforeUpload).isZero();
+        assertThat(tiered.view().log().startOffset()).isEqualTo(3);
+        assertThat(tiered.view().startOffset()).isZero();
+    }
+
+    @Test
+    void aFullDiskDropsOnlyUploadedSegments() {
+        leadWithRecords(5);
+        tiered.configure(TIERED.withTiering(new TieringSettings(true, -1, -1)), 1);
+        tiered.assignRemote(served(0, 2, 1));
+
+        long freedBytes = tiered.dropUploaded(4);
+
+        assertThat(freedBytes).isPositive();
+        assertThat(tiered.view().log().startOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void totalRetentionDeletesRecordsThatWereNeverUploadedOnlyAfterAllThatWere() {
+        // Given: the local records are 900 ms old, and the newest uploaded one 100 ms.
+        leadWithRecords(5);
+        tiered.assignRemote(served(0, 2, 1));
+        tiered.configure(TIERED.withRetention(new RetentionSettings(true, 500, -1)), 1);
+        tiered.deleteOldSegments();
+        long whileRemoteIsKept = tiered.view().log().startOffset();
+
+        // When
+        tiered.configure(TIERED.withRetention(new RetentionSettings(true, 50, -1)), 1);
+        tiered.deleteOldSegments();
+
+        // Then
+        assertThat(whileRemoteIsKept).isEqualTo(2);
+        assertThat(tiered.view().log().startOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void deleteRecordsIsLeftToTheMetadata() {
+        leadWithRecords(3);
+
+        assertThat(tiered.deleteRecordsBefore(-1)).isEqualTo(new Partition.DeleteRecordsResult.Tiered(3));
+        assertThat(tiered.view().startOffset()).isZero();
+    }
+
+    @Test
+    void deletedRecordsStayDeletedWhenTieringEnds() {
+        leadWithRecords(3);
+        tiered.assignRemote(served(2, 2, -1));
+
+        tiered.assignRemote(new RemotePart(9, false, false, 2, 2, -1, -1, List.of(), false, PartitionView::log));
+
+        assertThat(tiered.view().startOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void anOlderRemotePartIsIgnored() {
+        RemotePart older = served(0, 0, -1);
+        leadWithRecords(3);
+        tiered.assignRemote(served(1, 2, 1));
+
+        tiered.assignRemote(older);
+
+        assertThat(tiered.view().startOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderThatLacksUploadedRecordsContinuesAfterThem() {
+        leadWithRecords(2);
+
+        tiered.assignRemote(served(0, 10, 2));
+        tiered.assign(elected(3, 3));
+        write(tiered, Batches.of(100, "new"));
+
+        assertThat(answers.getLast()).isEqualTo(new AppendOutcome.Committed(10, -1, 0));
+    }
+
+    @Test
+    void aLeaderWithOtherRecordsThanTheUploadedOnesDropsThem() {
+        leadWithRecords(5);
+
+        tiered.assignRemote(served(0, 3, 2));
+        tiered.assign(elected(3, 3));
+
+        assertThat(tiered.view().log().startOffset()).isEqualTo(3);
+        assertThat(tiered.view().log().endOffset()).isEqualTo(3);
+        assertThat(tiered.view().highWatermark()).isEqualTo(3);
+    }
+
+    @Test
+    void aLeaderThatHasTheUploadedRecordsKeepsItsLog() {
+        leadWithRecords(5);
+
+        tiered.assignRemote(served(0, 3, 1));
+        tiered.assign(elected(3, 3));
+
+        assertThat(tiered.view().log().startOffset()).isZero();
+        assertThat(tiered.view().log().endOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void aTransactionWhoseMarkerIsLostIsAbortedOnce() {
+        // Given
+        tiered.assignRemote(served(0, 10, 2, new CutTransaction(PRODUCER, (short) 0, 8)));
+
+        // When
+        tiered.assign(elected(3, 3));
+        syncer.runRound();
+        tiered.assign(elected(4, 3));
+
+        // Then
+        assertThat(tiered.view().log().endOffset()).isEqualTo(11);
+        assertThat(tiered.view().log().aborted(8, 10)).containsExactly(new AbortedTransaction(PRODUCER, 8));
+    }
+
+    @Test
+    void aReplicaThatCopiedOnlyTheTailRecognizesTheRetryOfAnOlderBatch() {
+        // Given
+        tiered.assign(elected(1, -1));
+        write(tiered, Batches.idempotent(PRODUCER, 0, 0, "old"));
+        tiered.assignRemote(served(0, 1, 1));
+        tiered.deleteOldSegments();
+        var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 1, 0, -1, 0));
+        Partition fresh = open(TIERED, 1);
+        fresh.assign(led(OTHER, 1, 1, OTHER));
+        fresh.onFetched(new FetchResult.OutOfRange(
+                peers.lastPoint().fetchId(), rejection.startOffset(), rejection.endOffset(), rejection.producers()));
+
+        // When
+        fresh.assign(elected(2, -1));
+        write(fresh, Batches.idempotent(PRODUCER, 0, 0, "old"));
+
+        // Then
+        assertThat(fresh.view().log().startOffset()).isEqualTo(1);
+        assertThat(fresh.view().log().endOffset()).isEqualTo(1);
+        assertThat(((AppendOutcome.Committed) answers.getLast()).baseOffset()).isZero();
+    }
+
+    @Test
+    void aLeaderThatMustLoadTakesNoClients() {
+        partition.assignRemote(new RemotePart(1, false, true, 0, 1, 0, -1, List.of(), false, PartitionView::log));
+        partition.assign(elected(1, -1));
+
+        write(partition, Batches.of(100, "early"));
+
+        assertThat(partition.isLoading()).isTrue();
+        assertThat(answers).containsExactly(new AppendOutcome.NotLeader());
+    }
+}
