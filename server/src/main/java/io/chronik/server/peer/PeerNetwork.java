@@ -41,6 +41,8 @@ public interface PeerNetwork extends AutoCloseable {
         QUEUE_STATUS,
         /// Asks what a node's disk has of the trashed topics.
         TRASH,
+        /// Asks how complete a node's copies are, and forwards requests about the backup to the controller.
+        BACKUP,
         /// The ledger of redriven dead letters.
         REDRIVE,
         /// Produce requests of the node as a client, such as dead letters.

@@ -1,7 +1,7 @@
 package io.chronik.tiers.backup.point;
 
 /// A backup cannot be read or written, for a reason other than a failure of the store. The message is for the operator.
-public final class BackupFailure extends RuntimeException {
+public class BackupFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public BackupFailure(String message) {

@@ -6,9 +6,12 @@ import io.chronik.objectstore.StoreFailure;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The backup points in one store. Every method blocks, and throws [StoreFailure] or [BackupFailure].
@@ -86,6 +89,18 @@ public final class BackupPoints {
             if (e.kind() != StoreFailure.Kind.NO_SUCH_OBJECT && e.kind() != StoreFailure.Kind.DAMAGED_OBJECT) throw e;
         }
         return point.recoveryPointMs();
+    }
+
+    /// The point with the times of its renewal. The result describes the backup, but its id names no object.
+    public BackupPoint renewed(BackupPoint point) {
+        long renewedMs = recoveryPointMs(point);
+        Map<Uuid, List<Long>> completeMs = new HashMap<>();
+        point.completeMs()
+                .forEach((id, times) -> completeMs.put(
+                        id, times.stream().map(ms -> Math.max(ms, renewedMs)).toList()));
+        long timeMs = Math.max(point.timeMs(), renewedMs);
+        return new BackupPoint(
+                point.clusterId(), point.generation(), timeMs, point.image(), completeMs, point.secrets());
     }
 
     /// Without a key, the secrets are left out.

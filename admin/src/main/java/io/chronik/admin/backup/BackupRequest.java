@@ -1,0 +1,20 @@
+package io.chronik.admin.backup;
+
+import io.chronik.admin.extension.Extension;
+
+/// What a client can ask about the backup. The controller responds.
+public sealed interface BackupRequest {
+    int TAG = 30_084;
+
+    static Extension<BackupRequest, BackupStatus> extension() {
+        return new Extension<>(TAG, "backups", BackupRequest.class, BackupStatus.class);
+    }
+
+    record DescribeBackup() implements BackupRequest {}
+
+    /// Starts copying all partitions, and does not wait. It is done when the recovery point has reached the `nowMs` of
+    /// the response.
+    ///
+    /// @param replace allows this cluster's backup to succeed that of another cluster in the same store
+    record StartBackup(boolean replace) implements BackupRequest {}
+}

@@ -1,0 +1,31 @@
+package io.chronik.admin.backup;
+
+import java.util.List;
+
+/// What the store holds of a cluster. Times are milliseconds since the epoch, and -1 if there is none.
+///
+/// @param nowMs the clock of whoever reports this
+/// @param recoveryPointMs a restore has everything that was committed at this time
+/// @param pointMs when the newest backup point was written
+/// @param intervalMs how old the recovery point may be, or -1 if the status comes from the store
+/// @param secrets `encrypted`, `omitted` (the cluster has no key), or `none`
+/// @param oldest the few partitions whose copy is the oldest, if they are behind the others
+/// @param running whether the controller is working on a [BackupRequest.StartBackup]
+public record BackupStatus(
+        String url,
+        String clusterId,
+        long nowMs,
+        long recoveryPointMs,
+        long pointMs,
+        long intervalMs,
+        int points,
+        int topics,
+        int partitions,
+        long sizeBytes,
+        String secrets,
+        List<Partition> oldest,
+        boolean running,
+        List<String> problems) {
+    /// @param completeMs the copy has everything that was committed at this time
+    public record Partition(String topic, int partition, long completeMs) {}
+}

@@ -1,0 +1,204 @@
+package io.chronik.tiers.backup;
+
+import io.chronik.admin.backup.BackupStatus;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.replication.WallClock;
+import io.chronik.tiers.backup.point.BackupFailure;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The backup's work during one term of a controller: it asks the nodes for their progress, and commits a point. One
+/// thread calls [#run], and any thread the rest.
+final class BackupTask {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
+
+    /// Leaders copy a record when it is half an interval old, so this leaves a quarter for the upload.
+    private static final int ROUNDS_PER_INTERVAL = 4;
+
+    private static final long RETRY_MS = 2_000;
+    private static final long HURRY_POLL_MS = 100;
+    /// A client that is still waiting then asks again.
+    private static final long MAX_HURRY_MS = 30_000;
+
+    /// What the task needs from the cluster. The methods block.
+    interface Cluster {
+        String id();
+
+        /// The responses of the nodes that are alive.
+        List<NodeProgress> progress(boolean hurry);
+
+        /// Includes all that was committed before the call.
+        ClusterImage image();
+
+        boolean mayWrite();
+    }
+
+    private record Hurry(long sinceMs, boolean replace) {}
+
+    private final Cluster cluster;
+    private final ObjectStore store;
+    private final BackupSettings settings;
+    private final StoredRoots roots;
+    private final WallClock clock;
+    private final long startMs;
+
+    private final AtomicReference<@Nullable Hurry> wanted = new AtomicReference<>();
+    private volatile BackupViews.Stored stored;
+    private volatile List<String> nodeProblems = List.of();
+    private volatile @Nullable RuntimeException failure;
+
+    // Owned by the thread that runs the task.
+    private @Nullable PointWriter writer;
+    private @Nullable Hurry announced;
+    private long lastRoundMs;
+
+    BackupTask(Cluster cluster, ObjectStore store, BackupSettings settings, StoredRoots roots, WallClock clock) {
+        this.cluster = cluster;
+        this.store = store;
+        this.settings = settings;
+        this.roots = roots;
+        this.clock = clock;
+        startMs = clock.nowMs();
+        stored = BackupViews.Stored.nothing(cluster.id());
+    }
+
+    /// One round. Returns the pause before the next.
+    long run() {
+        long periodMs = settings.intervalMs() / ROUNDS_PER_INTERVAL;
+        Hurry hurry = wanted.get();
+        try {
+            boolean isDone = round(hurry, periodMs);
+            if (isDone) wanted.compareAndSet(hurry, null);
+            return isDone ? periodMs : HURRY_POLL_MS;
+        } catch (RuntimeException e) {
+            onFailure(e);
+            if (hurry != null && isOverdue(hurry)) wanted.compareAndSet(hurry, null);
+            return Math.min(periodMs, RETRY_MS);
+        }
+    }
+
+    /// False if a client is waiting for partitions that are still being copied.
+    private boolean round(@Nullable Hurry hurry, long periodMs) {
+        List<NodeProgress> nodes = cluster.progress(hurry != null && !hurry.equals(announced));
+        announced = hurry;
+        nodeProblems = disagreements(nodes);
+        if (!cluster.mayWrite()) throw new NoWriteAccess();
+        PointWriter points = writer();
+        long timeMs = clock.nowMs();
+        BackupPoint point = points.draft(cluster.image(), timeMs, nodes);
+        boolean isDone = hurry == null || point.recoveryPointMs() >= hurry.sinceMs || isOverdue(hurry);
+        if (!isDone && timeMs - lastRoundMs < periodMs) return false;
+        lastRoundMs = timeMs;
+        points.commit(point, hurry != null && hurry.replace);
+        publish(points);
+        points.deleteExpired(clock.retentionNowMs());
+        publish(points);
+        if (failure != null && !(failure instanceof NoWriteAccess)) LOG.atInfo().log("backup points are written again");
+        failure = null;
+        return isDone;
+    }
+
+    private PointWriter writer() {
+        if (writer == null) {
+            writer = new PointWriter(new BackupPoints(store), cluster.id(), settings, roots::beforeWrite);
+            publish(writer);
+        }
+        return writer;
+    }
+
+    private void publish(PointWriter points) {
+        List<PointId> listed = points.listed();
+        stored = points.own()
+                .filter(_ -> !listed.isEmpty())
+                .map(own -> BackupViews.Stored.of(own, listed.getLast().timeMs(), listed.size()))
+                .orElse(BackupViews.Stored.nothing(cluster.id()));
+    }
+
+    private boolean isOverdue(Hurry hurry) {
+        return Math.abs(clock.nowMs() - hurry.sinceMs) > MAX_HURRY_MS;
+    }
+
+    private void onFailure(RuntimeException e) {
+        RuntimeException before = failure;
+        failure = e;
+        if (e instanceof NoWriteAccess || (before != null && before.getClass() == e.getClass())) return;
+        boolean isExpected = e instanceof BackupFailure || e instanceof StoreFailure || e instanceof ApiException;
+        LOG.atWarn()
+                .setCause(isExpected ? null : e)
+                .addKeyValue("reason", e.getMessage())
+                .log("could not write a backup point; retrying");
+    }
+
+    /// Any node may become the controller, so all must have the same settings.
+    private static List<String> disagreements(List<NodeProgress> nodes) {
+        List<String> problems = new ArrayList<>();
+        Map<String, List<Integer>> byKey = new LinkedHashMap<>();
+        for (NodeProgress node : nodes) {
+            if (node.enabled()) {
+                byKey.computeIfAbsent(node.key(), _ -> new ArrayList<>()).add(node.nodeId());
+            } else {
+                problems.add("node " + node.nodeId() + " does not back up its partitions: set " + BackupSettings.ENABLE
+                        + "=true on all nodes");
+            }
+        }
+        if (byKey.size() > 1) {
+            problems.add("the nodes have different backup keys, or some have none (nodes by key: " + byKey.values()
+                    + "): give all the same " + BackupSettings.KEY_FILE);
+        }
+        return problems;
+    }
+
+    /// The next rounds wait for everything that is committed now. Returns the status at that time.
+    BackupStatus hurry(boolean replace) {
+        if (failure instanceof ForeignBackup foreign && !replace) {
+            throw new InvalidRequestException("Cannot back up: " + foreign.getMessage());
+        }
+        long nowMs = clock.nowMs();
+        wanted.updateAndGet(before -> new Hurry(nowMs, replace || (before != null && before.replace)));
+        return status(nowMs);
+    }
+
+    BackupStatus status() {
+        return status(clock.nowMs());
+    }
+
+    private BackupStatus status(long nowMs) {
+        // Read first, so that a client that sees the work finished also sees its result.
+        boolean running = wanted.get() != null;
+        BackupViews.Stored now = stored;
+        List<String> problems = new ArrayList<>(nodeProblems);
+        // A new controller gets some time for its first point.
+        boolean isStarting = nowMs - startMs < (now.pointMs() < 0 ? settings.intervalMs() : RETRY_MS);
+        if (!isStarting && (now.recoveryPointMs() < 0 || nowMs - now.recoveryPointMs() > settings.intervalMs())) {
+            problems.add(BackupViews.late(now, nowMs, settings.intervalMs()));
+        }
+        RuntimeException failed = failure;
+        if (failed != null && !(isStarting && failed instanceof NoWriteAccess)) {
+            problems.add("no backup point can be written: " + failed.getMessage());
+        }
+        if (now.secrets().equals("omitted")) problems.add(BackupViews.withoutSecrets());
+        return BackupViews.status(store.url(), now, nowMs, settings.intervalMs(), running, problems);
+    }
+
+    /// Normal for a moment after a start. The store's owner check reports the cause.
+    private static final class NoWriteAccess extends BackupFailure {
+        private static final long serialVersionUID = 1L;
+
+        NoWriteAccess() {
+            super("the controller cannot reach the store, or the cluster does not own it; see chronik storage status");
+        }
+    }
+}

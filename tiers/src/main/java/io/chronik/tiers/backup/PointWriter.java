@@ -1,0 +1,153 @@
+package io.chronik.tiers.backup;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.backup.point.BackupFailure;
+import io.chronik.tiers.backup.point.BackupKey;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointId;
+import io.chronik.tiers.backup.point.SplitImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes the backup points of one controller, and deletes expired ones. Used by one thread, which it blocks. Methods
+/// throw [StoreFailure] or [BackupFailure].
+final class PointWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(PointWriter.class);
+
+    private final BackupPoints store;
+    private final String clusterId;
+    private final BackupSettings settings;
+    private final Consumer<ClusterImage> beforeWrite;
+
+    private List<PointId> listed;
+    /// The newest point in the store, of any cluster, with the times of its last renewal. Null if it is unreadable.
+    private @Nullable BackupPoint newest;
+    /// Null until this writer has written a point.
+    private @Nullable Written written;
+
+    private record Written(PointId id, String keyFingerprint) {}
+
+    /// Reads where the previous controller left off.
+    ///
+    /// @param beforeWrite gets the image of a point before the store can have it
+    PointWriter(BackupPoints store, String clusterId, BackupSettings settings, Consumer<ClusterImage> beforeWrite) {
+        this.store = store;
+        this.clusterId = clusterId;
+        this.settings = settings;
+        this.beforeWrite = beforeWrite;
+        listed = store.list();
+        if (listed.isEmpty()) return;
+        try {
+            newest = store.renewed(store.read(listed.getLast(), null));
+        } catch (StoreFailure e) {
+            if (e.kind() != StoreFailure.Kind.DAMAGED_OBJECT) throw e;
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the newest backup point is damaged; writing a new one");
+        }
+    }
+
+    /// The newest point of this cluster.
+    Optional<BackupPoint> own() {
+        return Optional.ofNullable(newest).filter(point -> point.clusterId().equals(clusterId));
+    }
+
+    /// Oldest first.
+    List<PointId> listed() {
+        return listed;
+    }
+
+    /// The point that describes `image`. Writes nothing.
+    BackupPoint draft(ClusterImage image, long timeMs, List<NodeProgress> nodes) {
+        long generation = image.tiers().claim().map(StoreClaim::generation).orElse(0L);
+        Map<Uuid, List<Long>> completeMs = Completeness.of(image, timeMs, nodes, own().orElse(null));
+        BackupPoint.Secrets secrets = settings.keyFile().isPresent()
+                ? BackupPoint.Secrets.INCLUDED
+                : SplitImage.hasSecrets(image) ? BackupPoint.Secrets.OMITTED : BackupPoint.Secrets.NONE;
+        return new BackupPoint(clusterId, generation, timeMs, image, completeMs, secrets);
+    }
+
+    /// Writes `point`, or only renews the newest point if nothing that a restore uses has changed since.
+    ///
+    /// @param replace whether the point may succeed those of a cluster that this one was not restored from
+    void commit(BackupPoint point, boolean replace) {
+        if (point.image().tiers().restores().isUnfinished())
+            throw new BackupFailure("the cluster is still being restored");
+        Optional<BackupKey> key = settings.key();
+        String fingerprint = key.map(BackupKey::fingerprint).orElse("");
+        listed = store.list();
+        if (isRenewable(point, fingerprint)) {
+            store.renew(listed.getLast(), point.recoveryPointMs());
+        } else {
+            if (!listed.isEmpty()) checkSuccession(listed.getLast(), point, replace);
+            beforeWrite.accept(point.image());
+            store.write(point, key.orElse(null));
+            written = new Written(point.id(), fingerprint);
+            listed = Stream.concat(listed.stream(), Stream.of(point.id()))
+                    .distinct()
+                    .toList();
+        }
+        newest = point;
+    }
+
+    private boolean isRenewable(BackupPoint point, String fingerprint) {
+        return newest != null
+                && !listed.isEmpty()
+                && new Written(listed.getLast(), fingerprint).equals(written)
+                && restoresTheSame(newest.image(), point.image());
+    }
+
+    void deleteExpired(long nowMs) {
+        for (PointId expired : PointRetention.expired(listed, nowMs, settings.retentionMs())) {
+            store.delete(expired);
+            listed = listed.stream().filter(id -> !id.equals(expired)).toList();
+        }
+    }
+
+    /// Leaves out what only describes the nodes, and the claim, which changes with every sweep.
+    private static boolean restoresTheSame(ClusterImage one, ClusterImage other) {
+        return one.tiers().logs().equals(other.tiers().logs())
+                && one.topicsById().equals(other.topicsById())
+                && one.configs().equals(other.configs())
+                && one.security().equals(other.security())
+                && one.links().equals(other.links())
+                && one.trash().equals(other.trash())
+                && one.features().equals(other.features())
+                && one.nextProducerId() == other.nextProducerId();
+    }
+
+    /// A restore takes the newest point, so that must never be a worse one.
+    private void checkSuccession(PointId last, BackupPoint point, boolean replace) {
+        if (last.compareTo(point.id()) > 0) {
+            throw new BackupFailure(
+                    "the store has the backup point " + last.key() + ", which is newer than this"
+                            + " controller's metadata. If this lasts, the cluster has lost metadata: run chronik storage claim.");
+        }
+        if (last.isOf(clusterId)) return;
+        boolean isSource = point.image()
+                .tiers()
+                .restores()
+                .cluster()
+                .filter(restore -> last.isOf(restore.sourceClusterId()))
+                .isPresent();
+        if (!isSource && !replace) throw new ForeignBackup();
+        boolean isLoading = point.image().tiers().logs().values().stream()
+                .flatMap(logs -> logs.values().stream())
+                .anyMatch(log -> log.mode() == RemoteLog.Mode.LOADING);
+        if (isLoading || point.recoveryPointMs() == BackupPoint.NEVER) {
+            throw new BackupFailure("the backup of the previous cluster stays the newest until this cluster has"
+                    + " restored and copied all of its partitions");
+        }
+    }
+}
