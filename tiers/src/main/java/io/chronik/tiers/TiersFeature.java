@@ -2,17 +2,22 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
+import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.collect.ClaimChanges;
+import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.node.NodeTiers;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +46,12 @@ public final class TiersFeature implements Feature, RemoteStorage {
                 .getOrDefault("chronik.storage.url", "")
                 .isBlank();
         cluster.replicas().useRemoteStorage(this);
+        Extensions.serve(
+                cluster,
+                OwnerRequest.TAG,
+                () -> new OwnerService(
+                        cluster.metadata(), hasStore ? tiers().access().ownership() : Optional.empty()));
+        Extensions.decide(cluster, ClaimChanges.TAG, () -> ClaimChanges.DECISION);
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
     }
 

@@ -11,6 +11,8 @@ import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.collect.BackupRoots;
+import io.chronik.tiers.collect.NodeCollector;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.TierPart;
@@ -25,6 +27,7 @@ public final class NodeTiers implements TierPart {
     private final List<TierPart> parts = new ArrayList<>();
     private final StoreMeter meter = new StoreMeter();
     private final NodeStores stores;
+    private final NodeCollector access;
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
@@ -33,6 +36,11 @@ public final class NodeTiers implements TierPart {
                 .map(ObjectStores::normalize);
         stores = new NodeStores(url, any -> meter.wrap(ObjectStores.open(any, StoreOptions.DEFAULTS)));
         Manifests manifests = new Manifests(stores);
+        // No release has written backup points yet, so any that exist are unreadable.
+        BackupRoots backups = _ -> stores.of("").list("backups/", "").thenAccept(points -> {
+            if (!points.entries().isEmpty()) throw new IllegalStateException("Cannot read the backup points.");
+        });
+        access = add(new NodeCollector(cluster, stores, backups));
         add(new TierPart() {
             @Override
             public void onImage(ImageDelta delta) {
@@ -51,6 +59,10 @@ public final class NodeTiers implements TierPart {
     private <T extends TierPart> T add(T part) {
         parts.add(part);
         return part;
+    }
+
+    public NodeCollector access() {
+        return access;
     }
 
     public RemotePart.Reader reader(TopicIdPartition id, RemoteLog log) {

@@ -1,0 +1,18 @@
+package io.chronik.admin.storage;
+
+import io.chronik.admin.extension.Extension;
+
+/// The requests of `chronik storage claim` and `chronik storage pins`. The response shows the state afterwards.
+public sealed interface OwnerRequest {
+    int TAG = 30_082;
+
+    Extension<OwnerRequest, StoreOwner> EXTENSION =
+            new Extension<>(TAG, "tiered storage", OwnerRequest.class, StoreOwner.class);
+
+    record DescribeOwner() implements OwnerRequest {}
+
+    /// Makes the cluster the owner of the receiving node's store, whoever owns it.
+    record ClaimStore() implements OwnerRequest {}
+
+    record RemovePin(String clusterId) implements OwnerRequest {}
+}

@@ -1,0 +1,64 @@
+package io.chronik.cli.storage;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.storage.OwnerRequest;
+import io.chronik.admin.storage.StoreOwner;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import io.chronik.cli.output.Table;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+/// `chronik storage claim`.
+
+@Command(
+        name = "claim",
+        description = {
+            "Make this cluster the owner of its object store.",
+            "A cluster claims an empty store by itself. Use this after you have restored or recovered data directories,"
+                    + " or copied the objects to a new URL. The cluster then deletes all objects that it does not refer"
+                    + " to, also those of the previous owner."
+        },
+        footer = {"", "Examples:", "  chronik storage claim", "  chronik storage claim --force"})
+final class StorageClaimCommand implements Callable<Integer> {
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Option(names = "--force", description = "Claim the store. Without it, the command only says what would happen.")
+    private boolean force;
+
+    @Override
+    public Integer call() {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            if (!force)
+                throw new Failure(warning(client.send(OwnerRequest.EXTENSION, new OwnerRequest.DescribeOwner())));
+            StoreOwner store = client.send(OwnerRequest.EXTENSION, new OwnerRequest.ClaimStore());
+            output.show(store, new Table("URL", "OWNER").row(store.url(), String.join(",", store.owners()))::print);
+            return 0;
+        }
+    }
+
+    private static String warning(StoreOwner store) {
+        String owner = store.owners().equals(List.of(store.clusterId()))
+                ? "was last claimed by this cluster or a copy of it"
+                : store.owners().isEmpty()
+                        ? "has no owner"
+                        : "belongs to the cluster " + String.join(" or ", store.owners());
+        return store.url() + " " + owner + ". After a claim, any other owner can no longer upload, and this cluster ("
+                + store.clusterId()
+                + ") deletes every segment there that neither it, a backup point nor a pin refers to,"
+                + " including the other owner's. If the URL is new, copy all objects to it first. Nothing was changed;"
+                + " to claim the store, add --force";
+    }
+}

@@ -1,0 +1,15 @@
+package io.chronik.cli.storage;
+
+import io.chronik.cli.client.CommandGroup;
+import picocli.CommandLine.Command;
+/// `chronik storage`.
+
+@Command(
+        name = "storage",
+        description = "Inspect and manage the object store for tiered storage and backup.",
+        footer = {"", "Examples:", "  chronik storage pins"})
+public final class StorageCommand extends CommandGroup {
+    public StorageCommand() {
+        super(new StorageClaimCommand(), new StoragePinsCommand());
+    }
+}

@@ -1,0 +1,56 @@
+package io.chronik.cli.storage;
+
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.storage.OwnerRequest;
+import io.chronik.admin.storage.StoreOwner;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import io.chronik.cli.output.Table;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+/// `chronik storage pins`.
+
+@Command(
+        name = "pins",
+        description = {
+            "List the restored clusters that still read from this cluster's object store.",
+            "Objects that such a cluster has pinned are not deleted. It removes its pin when it needs none of them."
+        },
+        footer = {"", "Examples:", "  chronik storage pins", "  chronik storage pins --remove 5L6g3nShT-eMCtK--X86sw"})
+final class StoragePinsCommand implements Callable<Integer> {
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Option(
+            names = "--remove",
+            paramLabel = "CLUSTER_ID",
+            description =
+                    "Remove the pin of a cluster that is gone for good. The objects that only it needs are deleted.")
+    private @Nullable String remove;
+
+    @Override
+    public Integer call() {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            OwnerRequest request =
+                    remove == null ? new OwnerRequest.DescribeOwner() : new OwnerRequest.RemovePin(remove);
+            List<StoreOwner.PinnedBy> pins =
+                    client.send(OwnerRequest.EXTENSION, request).pins();
+            Table table = new Table("CLUSTER", "OBJECTS");
+            pins.forEach(pin -> table.row(pin.clusterId(), pin.objects()));
+            output.show(pins, table::print);
+            return 0;
+        }
+    }
+}

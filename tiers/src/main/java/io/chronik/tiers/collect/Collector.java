@@ -1,0 +1,284 @@
+package io.chronik.tiers.collect;
+
+import io.chronik.base.Lane;
+import io.chronik.metadata.tier.TiersImage;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.replication.WallClock;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.tiers.format.ObjectKey;
+import io.chronik.tiers.store.Stores;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ApiException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the objects that nothing refers to, and pins those that this cluster needs in other stores. It runs on
+/// every node, and works while that node is the controller.
+///
+/// A sweep begins generation g. From then on the controller commits no new object of generation g - 2 or lower, so
+/// such an object is garbage unless the image, a backup point or a pin refers to it. It is deleted if the previous
+/// sweep found the same, which gives readers of a replaced manifest, and new points and pins, one interval of time.
+///
+/// The state belongs to the lane. The public methods are thread-safe and never block.
+public final class Collector implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
+
+    private final Lane lane;
+    private final Steps steps;
+    private final Context context;
+    private final CollectSettings settings;
+    private final ForeignPins pins;
+
+    private IdSet condemned = new IdSet();
+    private boolean busy;
+    private boolean sweepDue;
+    private boolean pinsDue;
+    private boolean pinsScheduled;
+    private long pinRetryMs;
+    private long deletedObjects;
+    private long deletedBytes;
+
+    private volatile boolean closed;
+    private volatile String problem = "";
+    private volatile CollectorStatus status = new CollectorStatus(0, -1, 0, 0, 0, 0, 0, Optional.empty());
+
+    /// @param ownership present if the node has a store of its own
+    public record Context(
+            int nodeId,
+            MetadataService metadata,
+            Stores stores,
+            Optional<StoreOwnership> ownership,
+            BackupRoots backups,
+            WallClock clock) {}
+
+    /// `lane` should not be that of the [StoreOwnership], which a large sweep would delay.
+    public Collector(Lane lane, Context context, CollectSettings settings) {
+        this.lane = lane;
+        this.steps = new Steps(lane);
+        this.context = context;
+        this.settings = settings;
+        this.pins = new ForeignPins(steps, context.stores, context.metadata::clusterId);
+        this.pinRetryMs = settings.minRetryMs();
+    }
+
+    public void start() {
+        context.metadata.addListener(delta -> {
+            TiersImage before = delta.before().tiers();
+            TiersImage after = delta.after().tiers();
+            lane.execute(() -> onImage(before, after));
+        });
+        scheduleSweep();
+    }
+
+    public CollectorStatus status() {
+        return status;
+    }
+
+    /// One sentence for each problem, apart from those that [StoreOwnership] reports.
+    public List<String> findings() {
+        if (!isController()) return List.of();
+        return Stream.concat(Stream.of(problem).filter(text -> !text.isEmpty()), pins.findings().stream())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+
+    private void onImage(TiersImage before, TiersImage after) {
+        if (pins.onChanged(before, after)) {
+            pinsDue = true;
+            pinRetryMs = settings.minRetryMs();
+            pinsScheduled = false;
+        }
+        schedulePins();
+    }
+
+    private void schedulePins() {
+        if (!pinsDue || pinsScheduled || !isController()) return;
+        pinsScheduled = true;
+        lane.after(pinRetryMs, () -> {
+            pinsScheduled = false;
+            next();
+        });
+    }
+
+    private void scheduleSweep() {
+        lane.after(settings.sweepIntervalMs(), () -> {
+            sweepDue = true;
+            next();
+        });
+    }
+
+    private void next() {
+        if (busy || closed) return;
+        boolean sweeps = sweepDue;
+        sweepDue = false;
+        if (!isController()) {
+            condemned = new IdSet();
+            problem = "";
+            if (sweeps) scheduleSweep();
+            return;
+        }
+        if (!sweeps && !pinsDue) return;
+        boolean werePinsDue = pinsDue;
+        pinsDue = false;
+        busy = true;
+        Marks marks = new Marks(steps, context.stores);
+        steps.whenDone(steps.start(() -> sweeps ? sweep(marks) : markAndPin(marks)), failure -> {
+            busy = false;
+            if (closed) return;
+            onFinished(sweeps, failure);
+            if (sweeps) scheduleSweep();
+            if (werePinsDue && (failure.isPresent() || !pins.findings().isEmpty())) {
+                pinsDue = true;
+                pinRetryMs = Math.min(2 * pinRetryMs, settings.sweepIntervalMs());
+            }
+            if (sweepDue) next();
+            else schedulePins();
+        });
+    }
+
+    private CompletableFuture<Void> markAndPin(Marks marks) {
+        CompletableFuture<Void> marked = steps.then(
+                marks.addImage(context.metadata.image()),
+                _ -> context.ownership.isPresent() ? context.backups.forEachPoint(marks::addPoint) : Steps.done());
+        // A copy of this cluster would replace the pin of the original, which has the same id.
+        return steps.then(
+                marked,
+                _ -> isController()
+                                && !context.ownership
+                                        .map(StoreOwnership::isCopy)
+                                        .orElse(false)
+                        ? pins.update(marks)
+                        : Steps.done());
+    }
+
+    private CompletableFuture<Void> sweep(Marks marks) {
+        if (context.ownership.isEmpty()) return markAndPin(marks);
+        StoreOwnership ownership = context.ownership.get();
+        ObjectStore store = context.stores.of("");
+        // The image is read after the rotation is committed, and the points and pins after the image.
+        return steps.then(ownership.rotate(), generation -> {
+            Sweep sweep = new Sweep(store, ownership, marks, generation);
+            CompletableFuture<Void> marked = steps.then(markAndPin(marks), _ -> marks.addPins(store));
+            return steps.accept(
+                    steps.then(marked, _ -> steps.forEachPage(store, ObjectKey.PREFIX, sweep::onPage)),
+                    _ -> sweep.end());
+        });
+    }
+
+    private void onFinished(boolean wasSweep, Optional<Throwable> failure) {
+        if (failure.isEmpty()) {
+            if (wasSweep || status.skipped().isEmpty()) problem = "";
+            return;
+        }
+        String cause = Steps.describe(failure.get());
+        if (wasSweep) {
+            condemned = new IdSet();
+            status = new CollectorStatus(
+                    status.sweeps(),
+                    status.lastSweepMs(),
+                    status.objects(),
+                    status.sizeBytes(),
+                    status.objectsInDoubt(),
+                    deletedObjects,
+                    deletedBytes,
+                    Optional.of(cause));
+        }
+        Throwable thrown = Objects.requireNonNullElse(failure.get().getCause(), failure.get());
+        // The ownership reports the first itself, and the second is a failover.
+        if (thrown instanceof StoreOwnership.NotOwner || thrown instanceof ApiException) {
+            problem = "";
+            return;
+        }
+        String text = wasSweep
+                ? "The last cleanup of the object store failed, so unused objects stay: " + cause
+                : "Restored objects are not pinned, so the cluster that owns them may delete them: " + cause;
+        if (!text.equals(problem)) LOG.atWarn().addKeyValue("cause", cause).log("cannot clean up or pin objects");
+        problem = text;
+    }
+
+    private boolean isController() {
+        return !closed && context.metadata.controllerId() == context.nodeId;
+    }
+
+    /// One pass over the listing, which is never in memory as a whole.
+    private final class Sweep {
+        private final ObjectStore store;
+        private final StoreOwnership ownership;
+        private final Marks marks;
+        private final long generation;
+        private final long deletedBefore = deletedObjects;
+        private final IdSet unused = new IdSet();
+        private long objects;
+        private long sizeBytes;
+        private long inDoubt;
+
+        Sweep(ObjectStore store, StoreOwnership ownership, Marks marks, long generation) {
+            this.store = store;
+            this.ownership = ownership;
+            this.marks = marks;
+            this.generation = generation;
+        }
+
+        CompletableFuture<Void> onPage(List<ObjectStore.Entry> entries) {
+            List<ObjectStore.Entry> garbage = new ArrayList<>();
+            for (ObjectStore.Entry entry : entries) {
+                if (ObjectKey.parse(entry.key()).filter(this::isGarbage).isPresent()) {
+                    garbage.add(entry);
+                } else {
+                    objects++;
+                    sizeBytes += entry.sizeBytes();
+                }
+            }
+            if (garbage.isEmpty()) return Steps.done();
+            return steps.then(ownership.confirm(), claim -> {
+                if (claim.generation() != generation || !isController())
+                    throw new StoreOwnership.NotOwner("The claim or the controller changed during the cleanup.");
+                return steps.forEach(
+                        garbage,
+                        entry -> steps.accept(store.delete(entry.key()), _ -> {
+                            deletedObjects++;
+                            deletedBytes += entry.sizeBytes();
+                        }));
+            });
+        }
+
+        private boolean isGarbage(ObjectKey key) {
+            if (key.generation() > generation - 2 || marks.isUsed(key)) return false;
+            if (marks.isInDoubt(key)) {
+                inDoubt++;
+                return false;
+            }
+            if (condemned.contains(key.id())) return true;
+            unused.add(key.id());
+            return false;
+        }
+
+        void end() {
+            condemned = unused;
+            status = new CollectorStatus(
+                    status.sweeps() + 1,
+                    context.clock.nowMs(),
+                    objects,
+                    sizeBytes,
+                    inDoubt,
+                    deletedObjects,
+                    deletedBytes,
+                    Optional.empty());
+            if (deletedObjects == deletedBefore) return;
+            LOG.atInfo()
+                    .addKeyValue("deleted", deletedObjects - deletedBefore)
+                    .addKeyValue("objects", objects)
+                    .addKeyValue("sizeBytes", sizeBytes)
+                    .log("deleted unused objects from the store");
+        }
+    }
+}
