@@ -2,23 +2,34 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.StoreMeter;
 import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.node.NodeTiers;
+import io.chronik.tiers.restore.ClusterRestorer;
+import io.chronik.tiers.restore.RestoreService;
+import io.chronik.tiers.restore.RestoreSettings;
+import io.chronik.tiers.restore.load.PartitionLoader;
+import io.chronik.tiers.store.NodeStores;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +48,20 @@ public final class TiersFeature implements Feature, RemoteStorage {
     }
 
     @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        if (restores(settings) || settings.set().containsKey(RestoreSettings.TIME))
+            RestoreSettings.check(settings, problems);
+    }
+
+    @Override
+    public void configure(NodeContext node) {
+        if (!restores(node.config().settings())) return;
+        try (NodeStores stores = NodeTiers.openStores(node.config().settings(), new StoreMeter())) {
+            ClusterRestorer.checkBackup(node.config(), stores);
+        }
+    }
+
+    @Override
     public void install(ClusterContext cluster) {
         tiers = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeTiers(cluster)));
         boolean hasStore = !cluster.node()
@@ -46,6 +71,9 @@ public final class TiersFeature implements Feature, RemoteStorage {
                 .getOrDefault("chronik.storage.url", "")
                 .isBlank();
         cluster.replicas().useRemoteStorage(this);
+        Extensions.serve(cluster, RestoreRequest.TAG, () -> new RestoreService(cluster, () -> tiers().stores()));
+        Extensions.decide(cluster, RestoreService.DECISION_TAG, () -> RestoreService.DECISION);
+        Extensions.decide(cluster, PartitionLoader.TAG, () -> PartitionLoader.DECISION);
         Extensions.serve(
                 cluster,
                 OwnerRequest.TAG,
@@ -62,6 +90,21 @@ public final class TiersFeature implements Feature, RemoteStorage {
             tiers().onImage(ImageDelta.whole(ClusterImage.EMPTY, delta.after()));
             if (serving != null) tiers().onServing(serving);
         }
+    }
+
+    @Override
+    public void prepare(ClusterContext cluster, Consumer<String> waitsFor) throws InterruptedException {
+        if (!restores(cluster.node().config().settings())
+                && !cluster.metadata().image().tiers().restores().isUnfinished()) return;
+        new ClusterRestorer(
+                        cluster,
+                        tiers().stores(),
+                        () -> tiers().access().ownership().orElseThrow().takeOver())
+                .await(waitsFor);
+    }
+
+    private static boolean restores(NodeSettings settings) {
+        return !settings.set().getOrDefault(RestoreSettings.URL, "").isBlank();
     }
 
     @Override

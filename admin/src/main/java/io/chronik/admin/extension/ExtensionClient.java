@@ -26,7 +26,12 @@ public final class ExtensionClient implements AutoCloseable {
 
     /// `properties` are admin client properties, including TLS and SASL.
     public ExtensionClient(Map<String, Object> properties) {
-        connection = new BootstrapConnection(properties, TIMEOUT_MS);
+        this(properties, TIMEOUT_MS);
+    }
+
+    /// For requests that take the node long.
+    public ExtensionClient(Map<String, Object> properties, int timeoutMs) {
+        connection = new BootstrapConnection(properties, timeoutMs);
     }
 
     /// Whether `failure` means that the broker is not Chronik, or an older release.

@@ -76,6 +76,12 @@ public final class StartCommand implements Callable<Integer> {
             .description("Join an existing cluster through the internal address of one or more of its nodes. New"
                     + " nodes that all have the same list, and are in it, bootstrap a cluster together."));
 
+    private final OptionSpec restore = add(OptionSpec.builder("--restore")
+            .type(String.class)
+            .paramLabel("URL")
+            .description("Restore a new cluster from the backup in s3://BUCKET/PREFIX or file:///DIR. Use it on every"
+                    + " node. It has no effect once the cluster is restored."));
+
     private final OptionSpec standalone = add(OptionSpec.builder("--standalone")
             .description("Bootstrap the cluster of the --join list on this node, as in kafka-storage format."));
 
@@ -132,6 +138,7 @@ public final class StartCommand implements Callable<Integer> {
                         "  chronik start --listen 127.0.0.1:19092 --http off",
                         "  chronik start --node-id 1 --cluster 1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
                         "  chronik start --node-id 4 --join 10.0.0.1:9093",
+                        "  chronik start --restore s3://backups/prod",
                         "",
                         "Flags and --set override KAFKA_* environment variables, which override the"
                                 + " --config file.");
@@ -179,7 +186,7 @@ public final class StartCommand implements Callable<Integer> {
         JavaLogging.bridge();
     }
 
-    /// The settings from `--set`, plus the one that the `kafka-storage format` options translate to.
+    /// The settings from `--set`, plus those that `--restore` and the `kafka-storage format` options translate to.
     private List<String> settings() {
         List<String> initial = new ArrayList<>();
         if (isSet(standalone)) initial.add("standalone");
@@ -192,6 +199,7 @@ public final class StartCommand implements Callable<Integer> {
         }
         List<String> all = new ArrayList<>(Objects.<List<String>>requireNonNullElse(sets.getValue(), List.of()));
         initial.forEach(value -> all.add("chronik.initial.controllers=" + value));
+        if (restore.getValue() != null) all.add("chronik.restore.url=" + restore.getValue());
         return all;
     }
 

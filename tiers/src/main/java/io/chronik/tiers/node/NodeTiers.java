@@ -13,8 +13,11 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.collect.NodeCollector;
+import io.chronik.tiers.restore.RestoreReports;
+import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.NodeStores;
+import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,16 +34,15 @@ public final class NodeTiers implements TierPart {
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
-        Optional<String> url = Optional.ofNullable(settings.set().get("chronik.storage.url"))
-                .filter(text -> !text.isBlank())
-                .map(ObjectStores::normalize);
-        stores = new NodeStores(url, any -> meter.wrap(ObjectStores.open(any, StoreOptions.DEFAULTS)));
+        stores = openStores(settings, meter);
         Manifests manifests = new Manifests(stores);
         // No release has written backup points yet, so any that exist are unreadable.
         BackupRoots backups = _ -> stores.of("").list("backups/", "").thenAccept(points -> {
             if (!points.entries().isEmpty()) throw new IllegalStateException("Cannot read the backup points.");
         });
         access = add(new NodeCollector(cluster, stores, backups));
+        cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
+        cluster.node().health().add(() -> RestoreReports.findings(cluster));
         add(new TierPart() {
             @Override
             public void onImage(ImageDelta delta) {
@@ -55,10 +57,21 @@ public final class NodeTiers implements TierPart {
         });
     }
 
-    @SuppressWarnings("UnusedReturnValue")
+    /// Does no I/O.
+    public static NodeStores openStores(NodeSettings settings, StoreMeter meter) {
+        Optional<String> url = Optional.ofNullable(settings.set().get("chronik.storage.url"))
+                .filter(text -> !text.isBlank())
+                .map(ObjectStores::normalize);
+        return new NodeStores(url, any -> meter.wrap(ObjectStores.open(any, StoreOptions.DEFAULTS)));
+    }
+
     private <T extends TierPart> T add(T part) {
         parts.add(part);
         return part;
+    }
+
+    public Stores stores() {
+        return stores;
     }
 
     public NodeCollector access() {

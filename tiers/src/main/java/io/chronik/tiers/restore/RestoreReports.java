@@ -1,0 +1,83 @@
+package io.chronik.tiers.restore;
+
+import io.chronik.admin.restore.RestoreReport;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.tier.ClusterRestore;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.TopicOrigin;
+import io.chronik.server.feature.ClusterContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
+
+/// Builds [RestoreReport]s from the metadata.
+public final class RestoreReports {
+    private RestoreReports() {}
+
+    static RestoreReport of(ClusterImage image, Predicate<String> isShown) {
+        List<RestoreReport.Topic> topics = new ArrayList<>();
+        image.tiers()
+                .restores()
+                .topics()
+                .forEach((id, origin) -> image.topic(id)
+                        .filter(topic -> isShown.test(topic.name()))
+                        .ifPresent(topic -> topics.add(topic(
+                                topic.name(), id, origin, index -> image.tiers().remoteLog(id, index)))));
+        topics.sort(Comparator.comparing(RestoreReport.Topic::name));
+        return new RestoreReport(
+                image.tiers()
+                        .restores()
+                        .cluster()
+                        .map(restore -> new RestoreReport.Cluster(
+                                restore.url(),
+                                restore.sourceClusterId(),
+                                restore.recoveryPointMs(),
+                                restore.startedMs(),
+                                restore.notes())),
+                topics);
+    }
+
+    static RestoreReport.Topic topic(String name, Uuid id, TopicOrigin origin, IntFunction<RemoteLog> logs) {
+        List<RestoreReport.Partition> partitions = new ArrayList<>();
+        for (TopicOrigin.Range range : origin.partitions()) {
+            int index = partitions.size();
+            partitions.add(new RestoreReport.Partition(
+                    index,
+                    range.startOffset(),
+                    range.endOffset(),
+                    range.completeMs(),
+                    logs.apply(index).mode() == RemoteLog.Mode.LOADING,
+                    range.cut().stream()
+                            .map(open -> new RestoreReport.CutTransaction(open.producerId(), open.firstOffset()))
+                            .toList()));
+        }
+        return new RestoreReport.Topic(
+                name,
+                id.toString(),
+                origin.name(),
+                origin.url(),
+                origin.pointMs(),
+                origin.restoredMs(),
+                partitions,
+                origin.notes());
+    }
+
+    /// For health. Only the controller reports it, so that it appears once.
+    public static List<String> findings(ClusterContext cluster) {
+        boolean wasProtected = cluster.metadata()
+                .image()
+                .tiers()
+                .restores()
+                .cluster()
+                .filter(ClusterRestore::wasProtected)
+                .isPresent();
+        if (!wasProtected
+                || cluster.metadata().controllerId() != cluster.nodeId()
+                || cluster.security().isAuthorizationEnabled()) return List.of();
+        return List.of(
+                "this cluster was restored from one with ACLs or TLS, but lets every client read and write: run `chronik security init` and `chronik security finish`");
+    }
+}

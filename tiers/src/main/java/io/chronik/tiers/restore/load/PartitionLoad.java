@@ -1,0 +1,125 @@
+package io.chronik.tiers.restore.load;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.read.LogView;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.MirrorResult;
+import io.chronik.replication.Partition;
+import io.chronik.server.recovery.LogRepair;
+import io.chronik.server.recovery.RestoreRepair;
+import io.chronik.tiers.backup.point.BackupFailure;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Fills the log of a loading leader from its backup. It begins at the log's end, so it resumes after a crash.
+final class PartitionLoad {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionLoad.class);
+    private static final int REPAIRS_PER_BATCH = 20;
+    private static final long POLL_NS = 5_000_000;
+
+    private final Partition partition;
+    private final int leaderEpoch;
+    private final RemoteLog copy;
+    private final BooleanSupplier isWanted;
+
+    PartitionLoad(Partition partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
+        this.partition = partition;
+        this.leaderEpoch = leaderEpoch;
+        this.copy = copy;
+        this.isWanted = isWanted;
+    }
+
+    /// Returns when the whole copy is in the log.
+    ///
+    /// @throws CancellationException if the leader epoch is over
+    void download(CopyReader reader) {
+        long fromOffset = Math.max(log().endOffset(), copy.startOffset());
+        if (fromOffset < copy.endOffset()) {
+            reader.read(reader.segments(copy, fromOffset), fromOffset, (batches, endOffset) -> {
+                append(batches, Math.min(endOffset, copy.endOffset()));
+                return endOffset < copy.endOffset();
+            });
+        }
+        append(ByteBuffer.allocate(0), copy.endOffset());
+    }
+
+    /// Appends what an internal topic needs before its coordinator loads it.
+    void repair(ClusterImage image, long nowMs) throws IOException {
+        RestoreRepair.Result repair = RestoreRepair.of(
+                partition.id().topic(), log(), image, image.tiers().restores()::endOffset, nowMs);
+        List<SimpleRecord> records = repair.records();
+        for (int from = 0; from < records.size(); from += REPAIRS_PER_BATCH) {
+            SimpleRecord[] some = records.subList(from, Math.min(records.size(), from + REPAIRS_PER_BATCH)).stream()
+                    .map(record -> new SimpleRecord(nowMs, record.key(), record.value()))
+                    .toArray(SimpleRecord[]::new);
+            long offset = log().endOffset();
+            append(MemoryRecords.withRecords(offset, Compression.NONE, some).buffer(), offset + some.length);
+        }
+        for (LogRepair.RewoundOffset rewound : repair.rewound()) {
+            LOG.atInfo()
+                    .addKeyValue("group", rewound.group())
+                    .addKeyValue("partition", rewound.topic() + "-" + rewound.partition())
+                    .addKeyValue("fromOffset", rewound.fromOffset())
+                    .addKeyValue("toOffset", rewound.toOffset())
+                    .log("moved a group back to the restored end of a partition");
+        }
+    }
+
+    /// Returns when the log would survive a crash. No other replica has it yet.
+    void complete() {
+        while (log().durableEndOffset() < log().endOffset()) {
+            if (!isWanted.getAsBoolean()) throw new CancellationException();
+            appendOnLane(ByteBuffer.allocate(0), log().endOffset());
+            LockSupport.parkNanos(POLL_NS);
+        }
+        appendOnLane(ByteBuffer.allocate(0), log().endOffset());
+    }
+
+    /// One append fills only so large a gap, so it may take several.
+    private void append(ByteBuffer batches, long endOffset) {
+        while (log().endOffset() < endOffset) {
+            appendOnLane(between(batches, Math.max(log().endOffset(), copy.startOffset()), endOffset), endOffset);
+        }
+    }
+
+    /// The batches that have offsets in [fromOffset, endOffset).
+    private static ByteBuffer between(ByteBuffer batches, long fromOffset, long endOffset) {
+        int from = batches.position();
+        while (BatchHeader.isWhole(batches, from) && BatchHeader.lastOffset(batches, from) < fromOffset)
+            from += (int) BatchHeader.sizeBytes(batches, from);
+        int to = from;
+        while (BatchHeader.isWhole(batches, to) && BatchHeader.baseOffset(batches, to) < endOffset)
+            to += (int) BatchHeader.sizeBytes(batches, to);
+        if (to < batches.limit() && !BatchHeader.isWhole(batches, to))
+            throw new BackupFailure("the backup has an invalid batch before offset " + endOffset);
+        return batches.slice(from, to - from);
+    }
+
+    private void appendOnLane(ByteBuffer batches, long endOffset) {
+        if (!isWanted.getAsBoolean()) throw new CancellationException();
+        CompletableFuture<MirrorResult> result = new CompletableFuture<>();
+        partition.lane().execute(() -> result.complete(partition.appendLoaded(batches, endOffset, leaderEpoch)));
+        switch (result.join()) {
+            case MirrorResult.Done() -> {}
+            case MirrorResult.NotMirroring() -> throw new CancellationException();
+            case MirrorResult.Invalid(String why) -> throw new BackupFailure("the backup has " + why);
+            case MirrorResult.StorageFailed(String message) ->
+                throw new BackupFailure("cannot write the log: " + message);
+        }
+    }
+
+    private LogView log() {
+        return partition.view().log();
+    }
+}

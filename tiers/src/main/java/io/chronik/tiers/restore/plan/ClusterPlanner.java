@@ -1,0 +1,228 @@
+package io.chronik.tiers.restore.plan;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.SecurityCommand;
+import io.chronik.metadata.TierCommand;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
+import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.metadata.tier.ClusterRestore;
+import io.chronik.tiers.backup.point.BackupPoint;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.internals.Topic;
+
+/// Restores a backup point into a new cluster, in steps:
+///
+/// 1. [#begin] records the point, and restores everything but the topics.
+/// 2. [#nextTopics] creates some topics, until there are none left.
+/// 3. [#complete] lets the nodes serve clients.
+///
+/// Each step adds only what the image lacks, so a new controller starts again at step 1, whichever prefix of the
+/// commands its predecessor has committed.
+public final class ClusterPlanner {
+    /// Keeps one decision short, and its commands within one batch of the metadata log.
+    private static final int PARTITIONS_PER_STEP = 1_000;
+    private static final int NAMES_IN_NOTE = 10;
+    /// The old CA has signed the keys of the old nodes only.
+    private static final List<String> OF_THE_OLD_KEYS = List.of(SecurityMode.NAME, "chronik.tls.authorities");
+
+    private final RestoreSource source;
+    private final ClusterImage backup;
+    private final long nowMs;
+
+    public ClusterPlanner(RestoreSource source, long nowMs) {
+        this.source = source;
+        this.backup = source.point().image();
+        this.nowMs = nowMs;
+    }
+
+    /// Whether a restore would mix with something that clients have created.
+    public static boolean hasOtherData(ClusterImage image) {
+        return image.tiers().restores().cluster().isEmpty()
+                && !(image.topicsById().isEmpty()
+                        && image.trash().oldestFirst().isEmpty()
+                        && image.links().links().isEmpty()
+                        && image.security().equals(SecurityImage.EMPTY));
+    }
+
+    public static boolean isProtected(ClusterImage image) {
+        return !image.security().acls().isEmpty()
+                || !SecurityMode.of(image.configOf(ClusterImage.ALL_NODES)).equals(SecurityMode.OFF);
+    }
+
+    /// @throws org.apache.kafka.common.errors.ApiException if the cluster has other data, or too little memory
+    public List<Command> begin(ClusterImage image, ControllerSettings settings) {
+        if (hasOtherData(image)) throw new InvalidRequestException("the cluster has other data");
+        List<Command> commands = new ArrayList<>();
+        Optional<ClusterRestore> recorded = image.tiers().restores().cluster();
+        if (recorded.isEmpty()) commands.add(new TierCommand.SetClusterRestore(record()));
+        else if (recorded.get().isComplete()) return List.of();
+        else if (!recorded.get().pointKey().equals(source.point().id().key())) {
+            throw new NotControllerException("another controller has begun with another backup point");
+        }
+        long nextProducerId = backup.nextProducerId() + RecoveryPlanner.PRODUCER_ID_SKIP;
+        if (nextProducerId > image.nextProducerId())
+            commands.add(new Command.AllocateProducerIds(-1, -1, nextProducerId));
+        ImageSnapshot.write(backup, command -> carriedOver(command, image).ifPresent(commands::add));
+        admit(commands, image, settings);
+        return commands;
+    }
+
+    private static Optional<Command> carriedOver(Command command, ClusterImage image) {
+        return switch (command) {
+            case Command.SetFeature feature
+            when !feature.name().equals(MetadataVersions.FEATURE) -> Optional.of(feature);
+            case Command.SetConfig set
+            when set.resource().type() != ConfigResource.Type.TOPIC && !isOfOneNode(set.resource()) -> {
+                SortedMap<String, String> kept = new TreeMap<>(set.set());
+                kept.keySet().removeAll(OF_THE_OLD_KEYS);
+                yield Optional.of(new Command.SetConfig(set.resource(), kept, List.of()));
+            }
+            case SecurityCommand.AddAcls add -> {
+                List<AclBinding> missing = add.acls().stream()
+                        .filter(acl -> !image.security().acls().contains(acl))
+                        .toList();
+                yield missing.isEmpty() ? Optional.empty() : Optional.of(new SecurityCommand.AddAcls(missing));
+            }
+            case SecurityCommand other -> Optional.of(other);
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean isOfOneNode(ConfigResource resource) {
+        return resource.type() == ConfigResource.Type.BROKER && !resource.name().isEmpty();
+    }
+
+    /// The memory limits are among the restored settings.
+    private static void admit(List<Command> commands, ClusterImage image, ControllerSettings settings) {
+        ClusterImage configured = image;
+        for (Command command : commands) {
+            if (command instanceof Command.SetConfig set && set.resource().equals(ClusterImage.ALL_NODES))
+                configured = configured.apply(set);
+        }
+        MetadataAdmission admission = new MetadataAdmission(configured, settings.memory());
+        for (Command command : commands) {
+            if (command instanceof Command.SetConfig set)
+                admission.admitConfigs(set.resource(), configured.configOf(set.resource()), set.set());
+        }
+        admission.admitSecurity(commands);
+    }
+
+    /// Empty when all topics exist. Internal topics come first, because they must be downloaded.
+    public List<Command> nextTopics(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
+        if (!image.tiers().restores().isUnfinished()) return List.of();
+        TopicPlanner planner = new TopicPlanner(source, settings.effective(catalog, image), nowMs);
+        TopicCreation creation = new TopicCreation(image, settings, catalog);
+        List<TopicImage> missing = backup.topicsById().values().stream()
+                // Its producer epochs may be behind those in the partitions, and it may commit what was cut.
+                .filter(topic -> !topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME))
+                .filter(topic -> image.topic(topic.id())
+                                .map(created -> created.partitions().size())
+                                .orElse(0)
+                        < topic.partitions().size())
+                .sorted(Comparator.comparing((TopicImage topic) -> !InternalTopics.contains(topic.name()))
+                        .thenComparing(TopicImage::name))
+                .toList();
+        int count = 0;
+        for (TopicImage topic : missing) {
+            if (count >= PARTITIONS_PER_STEP) break;
+            creation.add(planner.plan(topic, TopicPlanner.Target.unchanged(topic)));
+            count += topic.partitions().size();
+        }
+        return creation.commands();
+    }
+
+    public static List<Command> complete(ClusterImage image) {
+        return List.of(new TierCommand.SetClusterRestore(
+                image.tiers().restores().cluster().orElseThrow().completed()));
+    }
+
+    private ClusterRestore record() {
+        BackupPoint point = source.point();
+        return new ClusterRestore(
+                source.url(),
+                point.id().key(),
+                point.clusterId(),
+                source.recoveryPointMs(),
+                nowMs,
+                isProtected(backup),
+                false,
+                notes());
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (source.recoveryPointMs() == BackupPoint.NEVER) {
+            notes.add(
+                    "The backup was incomplete: the partitions without a recovery point had not been copied to their end yet.");
+        }
+        switch (source.point().secrets()) {
+            case OMITTED ->
+                notes.add(
+                        "Users and delegation tokens were not restored, because the backup was written without a key.");
+            case LOCKED ->
+                notes.add("Users and delegation tokens were not restored, because the backup's key was missing.");
+            case NONE, INCLUDED -> {}
+        }
+        String mode = SecurityMode.of(backup.configOf(ClusterImage.ALL_NODES));
+        if (!mode.equals(SecurityMode.OFF)) {
+            notes.add(SecurityMode.NAME + " was " + mode
+                    + " and is off, because the new nodes have no certificates. Run `chronik security init`"
+                    + " and `chronik security finish`.");
+        }
+        leftOut(
+                        "The dynamic settings of single nodes",
+                        backup.configs().keySet().stream()
+                                .filter(this::hasOperatorSettings)
+                                .map(ConfigResource::name))
+                .ifPresent(notes::add);
+        leftOut("Cluster links", backup.links().links().keySet().stream()).ifPresent(notes::add);
+        leftOut("Topics in the trash", backup.trash().oldestFirst().stream().map(TrashedTopic::name))
+                .ifPresent(notes::add);
+        if (backup.topic(Topic.TRANSACTION_STATE_TOPIC_NAME).isPresent()) {
+            notes.add(
+                    "Transactional ids were not restored, and open transactions are aborted. A transaction that wrote after the"
+                            + " recovery point may be committed in some partitions and aborted or missing in others.");
+        }
+        if (!source.isOwnStore())
+            notes.add("Old records are read from " + source.url()
+                    + ". Keep that store until retention has deleted them.");
+        return notes;
+    }
+
+    /// A node's heap size and certificate are among its settings too, and nobody misses them.
+    private boolean hasOperatorSettings(ConfigResource resource) {
+        return isOfOneNode(resource)
+                && backup.configOf(resource).keySet().stream()
+                        .anyMatch(name -> !name.equals(MemoryLimits.NODE_HEAP) && !name.startsWith("chronik.tls."));
+    }
+
+    private static Optional<String> leftOut(String what, Stream<String> names) {
+        List<String> all = names.sorted().toList();
+        if (all.isEmpty()) return Optional.empty();
+        int more = all.size() - NAMES_IN_NOTE;
+        return Optional.of(what + " were not restored: "
+                + String.join(", ", all.subList(0, Math.min(all.size(), NAMES_IN_NOTE)))
+                + (more > 0 ? " and " + more + " more." : "."));
+    }
+}
