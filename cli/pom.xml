@@ -37,6 +37,10 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <!-- The distribution also runs on ARM64. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><classifier>linux-aarch_64</classifier><scope>runtime</scope></dependency>
+    <!-- Keep these last: the JVM searches the jars in order, and most nodes load nothing from these. -->
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>

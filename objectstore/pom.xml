@@ -12,6 +12,10 @@
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
+    <!-- For the credentials of a web identity or an assumed role. -->
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>

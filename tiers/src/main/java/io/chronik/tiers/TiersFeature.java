@@ -26,6 +26,7 @@ import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.store.NodeStores;
+import io.chronik.tiers.store.StoreSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ public final class TiersFeature implements Feature, RemoteStorage {
 
     @Override
     public void checkSettings(NodeSettings settings, List<String> problems) {
+        StoreSettings.check(settings, problems);
         if (restores(settings) || settings.set().containsKey(RestoreSettings.TIME))
             RestoreSettings.check(settings, problems);
     }

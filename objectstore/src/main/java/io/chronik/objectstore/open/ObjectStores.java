@@ -4,6 +4,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreUrl;
 import io.chronik.objectstore.directory.DirectoryStore;
+import io.chronik.objectstore.s3.S3Store;
 
 public final class ObjectStores {
     private ObjectStores() {}
@@ -14,7 +15,7 @@ public final class ObjectStores {
     public static ObjectStore open(String url, StoreOptions options) {
         return switch (StoreUrl.parse(url)) {
             case StoreUrl.Directory directory -> new DirectoryStore(directory.path(), options.timeout());
-            case StoreUrl.Bucket _ -> throw new IllegalArgumentException("This build has no S3 client.");
+            case StoreUrl.Bucket bucket -> new S3Store(bucket, options);
         };
     }
 

@@ -85,8 +85,8 @@ public final class Request {
         return bytes;
     }
 
-    long remainingNs() {
-        return deadlineNs - System.nanoTime();
+    long deadlineNs() {
+        return deadlineNs;
     }
 
     /// The abort and the caller's callbacks may block, so each gets a thread.

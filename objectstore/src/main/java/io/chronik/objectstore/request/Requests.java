@@ -123,7 +123,7 @@ public final class Requests implements AutoCloseable {
     }
 
     private boolean expire(Request request) {
-        if (request.remainingNs() > 0) return false;
+        if (request.deadlineNs() - System.nanoTime() > 0) return false;
         waiting.remove(request);
         request.giveUp(
                 Kind.TIMEOUT, "the store was silent or too slow for " + timeout.toMillis() + " ms. " + timeoutAdvice);

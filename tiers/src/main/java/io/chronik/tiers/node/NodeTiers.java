@@ -17,11 +17,11 @@ import io.chronik.tiers.restore.RestoreReports;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.NodeStores;
+import io.chronik.tiers.store.StoreSettings;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -59,10 +59,8 @@ public final class NodeTiers implements TierPart {
 
     /// Does no I/O.
     public static NodeStores openStores(NodeSettings settings, StoreMeter meter) {
-        Optional<String> url = Optional.ofNullable(settings.set().get("chronik.storage.url"))
-                .filter(text -> !text.isBlank())
-                .map(ObjectStores::normalize);
-        return new NodeStores(url, any -> meter.wrap(ObjectStores.open(any, StoreOptions.DEFAULTS)));
+        StoreOptions options = StoreSettings.options(settings);
+        return new NodeStores(StoreSettings.url(settings), url -> meter.wrap(ObjectStores.open(url, options)));
     }
 
     private <T extends TierPart> T add(T part) {

@@ -1,0 +1,48 @@
+package io.chronik.objectstore.s3;
+
+import java.util.concurrent.CompletableFuture;
+import software.amazon.awssdk.http.auth.aws.scheme.AwsV4AuthScheme;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignedRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.IdentityProvider;
+import software.amazon.awssdk.identity.spi.IdentityProviders;
+
+/// Signature Version 4 over the headers alone, which include the checksum. The SDK does so for `https://` only; its
+/// SHA-256 of the payload would cost more CPU time than the rest of an upload.
+final class UnsignedPayloadScheme implements AwsV4AuthScheme, AwsV4HttpSigner {
+    private final AwsV4AuthScheme standard = AwsV4AuthScheme.create();
+
+    @Override
+    public String schemeId() {
+        return standard.schemeId();
+    }
+
+    @Override
+    public IdentityProvider<AwsCredentialsIdentity> identityProvider(IdentityProviders providers) {
+        return standard.identityProvider(providers);
+    }
+
+    @Override
+    public AwsV4HttpSigner signer() {
+        return this;
+    }
+
+    @Override
+    public SignedRequest sign(SignRequest<? extends AwsCredentialsIdentity> request) {
+        return standard.signer()
+                .sign(request.toBuilder()
+                        .payload(null)
+                        .putProperty(PAYLOAD_SIGNING_ENABLED, false)
+                        .putProperty(CHUNK_ENCODING_ENABLED, false)
+                        .build());
+    }
+
+    @Override
+    public CompletableFuture<AsyncSignedRequest> signAsync(AsyncSignRequest<? extends AwsCredentialsIdentity> request) {
+        return standard.signer().signAsync(request);
+    }
+}

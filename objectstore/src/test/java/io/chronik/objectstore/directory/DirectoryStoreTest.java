@@ -1,0 +1,120 @@
+package io.chronik.objectstore.directory;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.objectstore.Content;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreContract;
+import io.chronik.objectstore.StoreFailure.Kind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryStoreTest extends StoreContract {
+    private final Path parent;
+    private final Path root;
+    private final DirectoryStore store;
+
+    DirectoryStoreTest(@TempDir Path parent) {
+        this.parent = parent;
+        this.root = parent.resolve("not/yet");
+        this.store = new DirectoryStore(root);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Override
+    protected ObjectStore store() {
+        return store;
+    }
+
+    @Override
+    protected void create(List<String> keys) {
+        try {
+            for (String key : keys) {
+                Files.createDirectories(requireNonNull(root.resolve(key).getParent()));
+                Files.createFile(root.resolve(key));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void keysAreInTheOrderOfTheirCharactersAcrossDirectories() {
+        List<String> keys = List.of("a-b", "a.b/c", "a/b", "a/b-/c", "a0");
+        create(keys);
+        for (int i = 0; i < keys.size(); i++) {
+            assertThat(store.list("a", keys.get(i)).join().entries())
+                    .extracting(ObjectStore.Entry::key)
+                    .isEqualTo(keys.subList(i + 1, keys.size()));
+        }
+    }
+
+    @Test
+    void noKeyLeadsOutOfTheDirectory() throws IOException {
+        store.put("a", Content.of(new byte[1])).join();
+        Path outside = Files.writeString(parent.resolve("not/outside"), "kept");
+
+        for (String key : List.of("../outside", outside.toString(), "", "b/../../outside")) {
+            assertThat(failureOf(store.get(key)).kind()).isEqualTo(Kind.ACCESS_DENIED);
+            assertThat(failureOf(store.delete(key)).kind()).isEqualTo(Kind.ACCESS_DENIED);
+            assertThat(failureOf(store.put(key, Content.of(new byte[1]))).kind())
+                    .isEqualTo(Kind.ACCESS_DENIED);
+        }
+        assertThat(store.list("../", "").join().entries()).isEmpty();
+        assertThat(outside).hasContent("kept");
+    }
+
+    @Test
+    void writesSucceedWhileDeletesRemoveTheirEmptyDirectories() {
+        List<CompletableFuture<Void>> writers = IntStream.range(0, 4)
+                .mapToObj(writer -> CompletableFuture.runAsync(
+                        () -> {
+                            for (int round = 0; round < 25; round++) {
+                                store.put("a/b/c/" + writer, Content.of(new byte[1]))
+                                        .join();
+                                store.delete("a/b/c/" + writer).join();
+                            }
+                        },
+                        Thread::startVirtualThread))
+                .toList();
+        writers.forEach(CompletableFuture::join);
+
+        assertThat(root.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void theFirstWriteRemovesWhatACrashLeftLongAgo() throws IOException {
+        Path incomplete = Files.createDirectories(root.resolve(".incomplete"));
+        Path recent = Files.createFile(incomplete.resolve("recent"));
+        Path old = Files.setLastModifiedTime(Files.createFile(incomplete.resolve("old")), FileTime.fromMillis(0));
+
+        store.put("a", Content.of(new byte[1])).join();
+
+        assertThat(old).doesNotExist();
+        assertThat(recent).exists();
+        assertThat(store.list("", "").join().entries()).hasSize(1);
+    }
+
+    @Test
+    void aFileInPlaceOfTheDirectoryIsAnErrorAndNotAnEmptyStore() throws IOException {
+        Files.createDirectories(parent.resolve("not"));
+        Files.createFile(root);
+
+        assertThat(failureOf(store.list("", ""))).hasMessageContaining("is a directory");
+        assertThat(failureOf(store.put("a", Content.of(new byte[1])))).hasMessageContaining("is a directory");
+    }
+}
