@@ -9,6 +9,7 @@ import io.chronik.admin.NotFound;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.LeaderClient;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the lag of consumer groups. Use an instance for one request only, because it caches offsets and
@@ -179,11 +181,11 @@ public final class GroupReader {
         try {
             next.search(
                     isolation -> new LeaderClient(nodeClient, AdminResults.resultFor(partition, leaders), isolation)
-                            .log(partition),
+                            .log(partition, Duration.ZERO),
                     end,
                     hasTime);
         } catch (Failure refused) {
-            unreadable.add(partition.topic());
+            if (!(refused.getCause() instanceof OffsetNotAvailableException)) unreadable.add(partition.topic());
         }
         readingNs += System.nanoTime() - beginNs;
         return next;

@@ -3,18 +3,22 @@ package io.chronik.admin.record;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -36,6 +40,8 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
     private static final short FETCH_VERSION = 12;
 
     private static final int APPEND_TIMEOUT_MS = 4_000;
+    private static final Duration DOWNLOAD_WAIT = Duration.ofSeconds(15);
+    private static final Duration DOWNLOAD_BACKOFF = Duration.ofMillis(50);
 
     /// The end offsets, without the partitions for which the node returns an error.
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
@@ -63,7 +69,13 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
         return offsets;
     }
 
+    /// A read waits for records that the node has to download from the object store.
     public PartitionSource log(TopicPartition id) {
+        return log(id, DOWNLOAD_WAIT);
+    }
+
+    /// A read fails if its records are still being downloaded after `patience`, or after the node's own short wait.
+    public PartitionSource log(TopicPartition id, Duration patience) {
         return new PartitionSource() {
             @Override
             public int partition() {
@@ -72,12 +84,12 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
 
             @Override
             public Chunk read(long offset, int maxBytes) {
-                return fetch(id, offset, maxBytes);
+                return fetch(id, offset, maxBytes, System.nanoTime() + patience.toNanos());
             }
         };
     }
 
-    private PartitionSource.Chunk fetch(TopicPartition partition, long offset, int maxBytes) {
+    private PartitionSource.Chunk fetch(TopicPartition partition, long offset, int maxBytes, long deadlineNs) {
         var asked = new FetchRequest.PartitionData(Uuid.ZERO_UUID, offset, -1, maxBytes, Optional.empty());
         var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, Map.of(partition, asked))
                 .isolationLevel(isolation)
@@ -87,11 +99,20 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
         NodeClient.check(whole.errorCode(), null, partition);
         if (whole.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
         var response = whole.responses().getFirst().partitions().getFirst();
+        if (response.errorCode() == Errors.OFFSET_NOT_AVAILABLE.code()) {
+            if (System.nanoTime() - deadlineNs >= 0) {
+                String message = partition + ": offset " + offset
+                        + " is not available yet. If it is in the object store, see `chronik storage status`";
+                throw new Failure(message, new OffsetNotAvailableException(message));
+            }
+            LockSupport.parkNanos(DOWNLOAD_BACKOFF.toNanos());
+            return fetch(partition, offset, maxBytes, deadlineNs);
+        }
         if (response.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
             long start = AdminResults.resultFor(
                     partition, offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP));
             return offset < start
-                    ? fetch(partition, start, maxBytes)
+                    ? fetch(partition, start, maxBytes, deadlineNs)
                     : new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), start);
         }
         NodeClient.check(response.errorCode(), null, partition);

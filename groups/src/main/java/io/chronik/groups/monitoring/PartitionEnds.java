@@ -10,6 +10,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.impersonation.Impersonation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -114,7 +115,8 @@ final class PartitionEnds implements AutoCloseable {
                 int node = image.partition(partition).orElseThrow().leader();
                 ask(node, leader -> {
                     search.next.search(
-                            isolation -> new LeaderClient(leader.nodeClient(), leader.node(), isolation).log(partition),
+                            isolation -> new LeaderClient(leader.nodeClient(), leader.node(), isolation)
+                                    .log(partition, Duration.ZERO),
                             ends.getOrDefault(partition, 0L),
                             hasTime);
                     return search;

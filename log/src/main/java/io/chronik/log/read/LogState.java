@@ -44,6 +44,30 @@ public record LogState(
     public record Tail(int endPosition, long maxTimestamp, long maxTimestampOffset, long sealedBytes) {}
 
     @Override
+    public LogView current() {
+        return latest.get();
+    }
+
+    @Override
+    public LogState from(long offset) {
+        long start = Math.min(offset, endOffset);
+        if (start <= startOffset) return this;
+        return new LogState(
+                () -> latest.get().from(offset),
+                files,
+                producerStates,
+                segments,
+                tail,
+                start,
+                endOffset,
+                durableEndOffset,
+                epochs.from(start),
+                generation,
+                layout,
+                writtenBytes);
+    }
+
+    @Override
     public long sizeBytes() {
         return tail.sealedBytes + tail.endPosition;
     }

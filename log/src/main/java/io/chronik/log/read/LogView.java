@@ -17,6 +17,12 @@ public interface LogView {
 
     long endOffset();
 
+    /// The log as it is now, which may be this snapshot.
+    LogView current();
+
+    /// This snapshot without the records below `offset`.
+    LogView from(long offset);
+
     /// Everything below this offset survives a crash of this machine.
     long durableEndOffset();
 
@@ -72,7 +78,7 @@ public interface LogView {
 
     OptionalInt epochAt(long offset);
 
-    /// The leader epochs of the local log.
+    /// The first offset of each leader epoch.
     LeaderEpochHistory epochs();
 
     /// The local segments that end above `offset`, without the batches that end at or below it. May block on the disk.

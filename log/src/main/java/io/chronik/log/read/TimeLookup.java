@@ -1,8 +1,6 @@
 package io.chronik.log.read;
 
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.batch.RecordCursor;
-import io.chronik.log.batch.RecordCursor.Caps;
 import io.chronik.log.read.LogView.TimestampAndOffset;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.Segment;
@@ -105,20 +103,6 @@ final class TimeLookup {
             throw new LogDamaged("checksum differs at position " + position + " of "
                     + reader.file().path());
         }
-        long baseOffset = BatchHeader.baseOffset(batch, 0);
-        boolean logAppendTime = BatchHeader.isLogAppendTime(batch, 0);
-        int count = BatchHeader.recordCount(batch, 0);
-        try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
-            for (int i = 0; i < count; i++) {
-                cursor.next();
-                long offset = baseOffset + cursor.offsetDelta();
-                long timestamp = logAppendTime ? BatchHeader.maxTimestamp(batch, 0) : cursor.timestamp();
-                if (offset >= limitOffset) break;
-                if (offset >= state.startOffset() && timestamp >= timestampMs) {
-                    return Optional.of(new TimestampAndOffset(timestamp, offset, BatchHeader.leaderEpoch(batch, 0)));
-                }
-            }
-        }
-        return Optional.empty();
+        return BatchTimes.firstAtOrAfter(batch, 0, timestampMs, state.startOffset(), limitOffset);
     }
 }

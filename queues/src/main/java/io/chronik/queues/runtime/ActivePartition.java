@@ -80,7 +80,7 @@ final class ActivePartition {
         if (!latest.equals(config)) configure(latest);
         partition.setMemoryAvailable(leadership.context().memory().fits(1));
         partition.reserveKeys(redriven.keyHashes());
-        partition.onLogStart(view.log().startOffset(), nowMs);
+        partition.onLogStart(view.startOffset(), nowMs);
         partition.advance(nowMs);
     }
 

@@ -2,12 +2,16 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.MemoryPool;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +44,10 @@ final class Excerpts {
     private int generation;
     private @Nullable Failure failure;
 
-    /// `onRead` runs in an event of its own when a read from the disk has ended.
+    /// The offsets at which reads wait for a download. Each is removed when its download ends.
+    private final Set<Long> downloads = new HashSet<>();
+
+    /// `onRead` runs in an event of its own when a read from the disk or a download has ended.
     Excerpts(Leadership leadership, Runnable onRead) {
         this.leadership = leadership;
         this.onRead = onRead;
@@ -57,7 +64,7 @@ final class Excerpts {
             long wantedEnd = Math.min(request.endOffset(), request.offset() + wantedOffsets);
             if (known.read().endOffset() >= wantedEnd || known.read().readOffset() == request.offset()) return known;
         }
-        if (errorAt(request.offset()) != null) return known;
+        if (errorAt(request.offset()) != null || downloads.contains(request.offset())) return known;
         // Asking the page cache takes system calls, which every waiting fetch would repeat during a read.
         if (readsFromDisk && !request.log().isInMemory(request.offset())) return known;
         if (request.needsDisk()) {
@@ -66,7 +73,7 @@ final class Excerpts {
         }
         try {
             return keep(LogExcerpt.read(request, false), false);
-        } catch (LogDamaged | LogFailure | OffsetOutOfRange thrown) {
+        } catch (LogDamaged | LogFailure | OffsetOutOfRange | NotLoaded thrown) {
             onFailed(request, thrown);
             return known;
         }
@@ -162,7 +169,19 @@ final class Excerpts {
     /// Retention that overtakes a read is no error: the share partition moves on when it sees the new log start.
     private void onFailed(LogExcerpt.Request request, RuntimeException thrown) {
         if (thrown instanceof OffsetOutOfRange) return;
+        if (thrown instanceof NotLoaded loading) {
+            await(request.offset(), loading.ready());
+            return;
+        }
         failure = new Failure(request.offset(), new ApiError(ErrorMapping.of(thrown), thrown.getMessage()), nowMs());
+    }
+
+    private void await(long offset, CompletableFuture<?> ready) {
+        downloads.add(offset);
+        var _ = ready.whenComplete((_, _) -> leadership.lane().execute(() -> {
+            downloads.remove(offset);
+            onRead.run();
+        }));
     }
 
     private long nowMs() {

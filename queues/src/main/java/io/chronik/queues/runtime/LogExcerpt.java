@@ -47,7 +47,7 @@ final class LogExcerpt implements AutoCloseable {
             return new Request(log, offset, endOffset, Math.max(maxBytes, minBytes), withRecords, readCommitted);
         }
 
-        /// Throws `OffsetOutOfRange`, [LogDamaged] or [LogFailure].
+        /// Throws `OffsetOutOfRange`, `NotLoaded`, [LogDamaged] or [LogFailure].
         LogSlice slice() {
             return log.read(offset, endOffset, withRecords ? Math.min(maxBytes, MAX_SCANNED_BYTES) : maxBytes, true);
         }

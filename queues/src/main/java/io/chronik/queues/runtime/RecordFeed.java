@@ -2,6 +2,7 @@ package io.chronik.queues.runtime;
 
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.partition.Acquisition;
@@ -122,7 +123,7 @@ final class RecordFeed {
         if (offset < partition.endOffset() || source.request(offset, 0, false).needsDisk()) return minBytes;
         try (LogSlice slice = source.request(offset, Integer.MAX_VALUE, false).slice()) {
             return slice.sizeBytes();
-        } catch (LogDamaged | LogFailure | OffsetOutOfRange reportedByAcquire) {
+        } catch (LogDamaged | LogFailure | OffsetOutOfRange | NotLoaded reportedByAcquire) {
             return minBytes;
         }
     }
@@ -213,7 +214,7 @@ final class RecordFeed {
 
         LogExcerpt.Request request(long offset, int maxBytes, boolean withRecords) {
             return new LogExcerpt.Request(
-                    view.log(), offset, config.endOffset(view), maxBytes, withRecords, config.readCommitted());
+                    view.whole(), offset, config.endOffset(view), maxBytes, withRecords, config.readCommitted());
         }
     }
 }

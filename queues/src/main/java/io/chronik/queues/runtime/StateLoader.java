@@ -3,6 +3,7 @@ package io.chronik.queues.runtime;
 import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView.TimestampAndOffset;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
@@ -71,7 +72,7 @@ final class StateLoader {
         PartitionView view = leadership.replica().view();
         String reset = leadership.config().get().offsetReset().toLowerCase(Locale.ROOT);
         if (read.state().startOffset() != StoredState.NO_START_OFFSET || reset.equals("earliest")) {
-            listener.onLoaded(read, view.log().startOffset());
+            listener.onLoaded(read, view.startOffset());
         } else if (!view.servesLatest()) {
             after(CATCH_UP_POLL_MS, () -> resolve(read));
             listener.onLoadDelayed(new ApiError(Errors.OFFSET_NOT_AVAILABLE, null));
@@ -95,11 +96,15 @@ final class StateLoader {
     /// Blocks on the disk. Returns the event that reports the result.
     private Runnable lookUp(StateStore.Read read, PartitionView view, long sinceMs) {
         try {
-            long offset = view.log()
+            long offset = view.whole()
                     .firstAtOrAfter(sinceMs, view.highWatermark())
                     .map(TimestampAndOffset::offset)
                     .orElse(view.highWatermark());
             return () -> listener.onLoaded(read, offset);
+        } catch (NotLoaded loading) {
+            return () -> {
+                var _ = loading.ready().whenComplete((_, _) -> onLane(() -> resolve(read)));
+            };
         } catch (LogDamaged | LogFailure failure) {
             return () -> listener.onLoadFailed(new ApiError(ErrorMapping.of(failure), null));
         }

@@ -28,7 +28,7 @@ final class NodeQueueStatus {
             Supplier<Optional<SharePartitions>> runtimeIfUsed) {
         this.runtimeIfUsed = runtimeIfUsed;
         OldestRecords oldest = new OldestRecords(
-                id -> cluster.replicas().find(id).map(replica -> replica.view().log()));
+                id -> cluster.replicas().find(id).map(replica -> replica.view().whole()));
         LedQueues led = new LedQueues(cluster.metadata()::image, runtime, oldest);
         this.leaders = new PeerLeaders(cluster.nodeId(), led, cluster.peers());
         this.reader = new QueueStatusReader(cluster.metadata()::image, leaders);

@@ -50,7 +50,8 @@ public final class FetchHandler implements ApiHandler {
         this.sessions = new FetchSessions(random, sessionMemory);
         this.sessionMemory = sessionMemory;
         this.timers = timers;
-        this.context = new WaitingFetch.Context(timers, diskReaders, new FetchResponder(leaders, meter));
+        this.context =
+                new WaitingFetch.Context(timers, diskReaders, new FetchResponder(leaders, meter), lookup.remoteWaits());
         this.maxBytes = maxBytes;
         this.authorizer = authorizer;
     }

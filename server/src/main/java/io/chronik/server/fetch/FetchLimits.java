@@ -3,7 +3,7 @@ package io.chronik.server.fetch;
 /// How long a Fetch or ShareFetch may wait and how large its response may be, within the node's bounds.
 public record FetchLimits(int maxWaitMs, int minBytes, int maxBytes) {
     /// A longer wait is cut short, so that the state of a client that has disappeared is freed soon.
-    private static final int MAX_WAIT_MS = 60_000;
+    static final int MAX_WAIT_MS = 60_000;
 
     /// The largest response unless `fetch.min.bytes` is larger. It is the size to which Linux lets a socket's send
     /// buffer grow (tcp_wmem). A larger response is sent in pieces, each with a wake-up here and at the client.

@@ -27,6 +27,11 @@ record FetchTerms(int maxWaitMs, int minBytes, int maxBytes, Client client, Read
         return bytes >= minBytes && bytes >= FetchLimits.BUFFERED_BYTES - FetchLimits.BUFFERED_BYTES / 16;
     }
 
+    /// Whether the client asks for what is there, and takes an empty response to mean that there is nothing.
+    boolean neverWaits() {
+        return maxWaitMs == 0 && minBytes <= 0;
+    }
+
     /// `nodeMaxBytes` is the node's `fetch.max.bytes`.
     static FetchTerms of(FetchRequest fetch, int nodeMaxBytes, ReadPermissions permissions) {
         FetchLimits limits = FetchLimits.of(fetch.maxWait(), fetch.minBytes(), fetch.maxBytes(), nodeMaxBytes);

@@ -3,8 +3,10 @@ package io.chronik.server.fetch;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.net.response.SliceLoader;
 import io.chronik.server.net.response.SliceRecords;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,18 @@ record FetchedPartition(
         SessionPartition source,
         FetchTarget target,
         PartitionData data,
-        @Nullable PartitionView readable) {
+        @Nullable PartitionView readable,
+        boolean loading) {
+    FetchedPartition(
+            SessionPartition source, FetchTarget target, PartitionData data, @Nullable PartitionView readable) {
+        this(source, target, data, readable, false);
+    }
+
+    /// This partition without records, because something must be downloaded first. Its session is woken then.
+    FetchedPartition awaiting(CompletableFuture<?> ready) {
+        source.runWhen(ready);
+        return new FetchedPartition(source, target, data.setRecords(MemoryRecords.EMPTY), null, true);
+    }
 
     int sizeBytes() {
         return data.records().sizeInBytes();

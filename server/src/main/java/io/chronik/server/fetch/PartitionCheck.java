@@ -1,10 +1,12 @@
 package io.chronik.server.fetch;
 
 import io.chronik.log.epoch.EpochEnd;
-import io.chronik.log.read.LogView;
+import io.chronik.log.read.NotLoaded;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.fetch.FetchTerms.Client;
 import java.util.List;
@@ -52,14 +54,19 @@ final class PartitionCheck {
 
     private @Nullable FetchedPartition news(SessionPartition partition, PartitionView view, Client client) {
         FetchTarget target = partition.target;
-        PartitionData obstacle = obstacle(target, view, client);
+        PartitionData obstacle;
+        try {
+            obstacle = obstacle(target, view, client);
+        } catch (NotLoaded oldEpoch) {
+            return new FetchedPartition(partition, target, offsets(target, view, client), null)
+                    .awaiting(oldEpoch.ready());
+        } catch (LogDamaged oldEpoch) {
+            obstacle = failed(target, ErrorMapping.of(oldEpoch));
+        }
         if (obstacle != null) return new FetchedPartition(partition, target, obstacle, null);
         boolean hasRecords = target.fetchOffset() < client.limit(view);
-        if (!hasRecords
-                && partition.wasTold(
-                        view.highWatermark(),
-                        view.lastStableOffset(),
-                        view.log().startOffset())) return null;
+        if (!hasRecords && partition.wasTold(view.highWatermark(), view.lastStableOffset(), view.startOffset()))
+            return null;
         return new FetchedPartition(partition, target, offsets(target, view, client), hasRecords ? view : null);
     }
 
@@ -69,11 +76,10 @@ final class PartitionCheck {
         if (!serves) return failed(target, Errors.NOT_LEADER_OR_FOLLOWER);
         Errors stale = PartitionLookup.checkEpoch(target.currentLeaderEpoch(), view.leaderEpoch());
         if (stale != Errors.NONE) return failed(target, stale);
-        LogView log = view.log();
         // What a follower lacks may still exist on the leader, so the consumer must not reset its position.
         Errors beyondEnd = view.leading() ? Errors.OFFSET_OUT_OF_RANGE : Errors.OFFSET_NOT_AVAILABLE;
         if (target.lastFetchedEpoch() >= 0) {
-            EpochEnd shared = log.endOf(target.lastFetchedEpoch());
+            EpochEnd shared = view.whole().endOf(target.lastFetchedEpoch());
             if (shared.equals(EpochEnd.UNDEFINED)) return failed(target, beyondEnd);
             if (shared.epoch() != target.lastFetchedEpoch() || shared.endOffset() < target.fetchOffset()) {
                 return offsets(target, view, client)
@@ -85,17 +91,12 @@ final class PartitionCheck {
             OptionalInt nearer = replicas.preferred(client.rack(), view, target.partition());
             if (nearer.isPresent()) return offsets(target, view, client).setPreferredReadReplica(nearer.getAsInt());
         }
-        if (target.fetchOffset() > log.endOffset()) return failed(target, beyondEnd);
-        return target.fetchOffset() < log.startOffset() ? failed(target, Errors.OFFSET_OUT_OF_RANGE) : null;
+        if (target.fetchOffset() > view.log().endOffset()) return failed(target, beyondEnd);
+        return target.fetchOffset() < view.startOffset() ? failed(target, Errors.OFFSET_OUT_OF_RANGE) : null;
     }
 
     private static PartitionData offsets(FetchTarget target, PartitionView view, Client client) {
-        return offsets(
-                target,
-                view.highWatermark(),
-                view.lastStableOffset(),
-                view.log().startOffset(),
-                client);
+        return offsets(target, view.highWatermark(), view.lastStableOffset(), view.startOffset(), client);
     }
 
     /// A partition without records.

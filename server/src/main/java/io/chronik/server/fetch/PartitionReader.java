@@ -3,6 +3,7 @@ package io.chronik.server.fetch;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
@@ -23,6 +24,8 @@ final class PartitionReader {
         /// There is enough to respond.
         ENOUGH,
         TOO_LITTLE,
+        /// There are no records, and some are being downloaded.
+        LOADING,
         /// The next partition may have to wait for the disk. Those before it keep their records.
         NEEDS_DISK
     }
@@ -34,19 +37,23 @@ final class PartitionReader {
     static Outcome readAll(List<FetchedPartition> partitions, FetchTerms terms, boolean mayBlock) {
         long bytes = 0;
         boolean urgent = false;
+        boolean loading = false;
         for (int i = 0; i < partitions.size(); i++) {
             FetchedPartition partition = partitions.get(i);
             PartitionView view = partition.readable();
             FetchTarget target = partition.target();
             int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
             if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
-                if (!mayBlock && needsDisk(view.log(), target.fetchOffset(), maxBytes)) return Outcome.NEEDS_DISK;
-                partition = read(partition, view, maxBytes, bytes == 0, terms.client());
+                LogView log = view.whole();
+                if (!mayBlock && needsDisk(log, target.fetchOffset(), maxBytes)) return Outcome.NEEDS_DISK;
+                partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);
             }
             bytes += partition.sizeBytes();
             urgent |= partition.urgent();
+            loading |= partition.loading();
         }
+        if (loading && bytes == 0 && !urgent) return Outcome.LOADING;
         boolean enough = urgent || bytes >= terms.minBytes() || (bytes > 0 && leftAny(partitions, terms.client()));
         return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
     }
@@ -56,20 +63,22 @@ final class PartitionReader {
     }
 
     private static FetchedPartition read(
-            FetchedPartition partition, PartitionView view, int maxBytes, boolean atLeastOne, Client client) {
+            FetchedPartition partition, LogView log, long limit, int maxBytes, boolean atLeastOne, Client client) {
         long offset = partition.target().fetchOffset();
-        long limit = client.limit(view);
         try {
-            return switch (view.log().tryRead(offset, limit, maxBytes, atLeastOne)) {
+            return switch (log.tryRead(offset, limit, maxBytes, atLeastOne)) {
                 case LogSlice slice -> {
                     partition.data().setRecords(SliceRecords.orEmpty(slice));
                     if (client.readsCommitted() && slice.sizeBytes() > 0)
-                        partition.data().setAbortedTransactions(aborted(view.log(), offset, limit));
+                        partition.data().setAbortedTransactions(aborted(log, slice, offset, limit));
                     yield partition;
                 }
-                case ReadResult.Pending _ -> partition;
+                case ReadResult.Pending(var ready) -> partition.awaiting(ready);
                 case ReadResult.OutOfRange _ -> failed(partition, Errors.OFFSET_OUT_OF_RANGE);
             };
+        } catch (NotLoaded abortedTransactions) {
+            partition.release();
+            return partition.awaiting(abortedTransactions.ready());
         } catch (LogDamaged | LogFailure failure) {
             partition.release();
             return failed(partition, ErrorMapping.of(failure));
@@ -77,13 +86,19 @@ final class PartitionReader {
     }
 
     /// Covers everything up to the readable limit, which can include records that did not fit into this response.
-    private static List<AbortedTransaction> aborted(LogView log, long fromOffset, long toOffset) {
-        var aborted = log.aborted(fromOffset, toOffset);
+    private static List<AbortedTransaction> aborted(LogView log, LogSlice slice, long fromOffset, long toOffset) {
+        var aborted = log.aborted(slice, fromOffset, toOffset);
         if (aborted.isEmpty()) return List.of();
         return aborted.stream()
                 .map(one ->
                         new AbortedTransaction().setProducerId(one.producerId()).setFirstOffset(one.firstOffset()))
                 .toList();
+    }
+
+    /// Gives the partitions that are loading an error after which the client asks again.
+    static void failLoading(List<FetchedPartition> partitions) {
+        for (int i = 0; i < partitions.size(); i++)
+            if (partitions.get(i).loading()) partitions.set(i, failed(partitions.get(i), Errors.OFFSET_NOT_AVAILABLE));
     }
 
     private static FetchedPartition failed(FetchedPartition partition, Errors error) {
@@ -104,9 +119,9 @@ final class PartitionReader {
 
     /// Whether the `readBytes` from the fetch offset do not include the last batch below `limitOffset`. They
     /// include it exactly if the same read without that batch is shorter. Unreadable data counts as left, so that
-    /// the next fetch reports the error.
+    /// the next fetch reports the error. So does data below the local log.
     private static boolean left(FetchTarget target, LogView log, long limitOffset, int readBytes) {
-        if (readBytes == 0) return true;
+        if (readBytes == 0 || target.fetchOffset() < log.startOffset()) return true;
         try (LogSlice last = log.read(limitOffset - 1, limitOffset, 0, true)) {
             if (last.baseOffset() <= target.fetchOffset()) return false;
             try (LogSlice others = log.read(target.fetchOffset(), last.baseOffset(), readBytes, true)) {

@@ -2,11 +2,12 @@ package io.chronik.server.fetch;
 
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.jspecify.annotations.Nullable;
 
 /// One partition of a [FetchSession]: what the client asks of it, what the client was last told, and the
-/// subscription to its replica. Guarded by its session, except for [#run] and [#muted].
+/// subscription to its replica. Guarded by its session, except for [#run], [#runWhen] and [#muted].
 final class SessionPartition implements Runnable {
     private static final long NOT_TOLD = -1;
 
@@ -21,6 +22,8 @@ final class SessionPartition implements Runnable {
     boolean pending;
     /// Changes are not reported, because one has been reported already or the partition is forgotten.
     volatile boolean muted;
+
+    private volatile @Nullable CompletableFuture<?> awaited;
 
     private @Nullable Partition replica;
     private long toldHighWatermark = NOT_TOLD;
@@ -37,6 +40,14 @@ final class SessionPartition implements Runnable {
     @Override
     public void run() {
         if (!muted) changes.add(this);
+    }
+
+    /// Reports a change when `ready` completes. Every fetch during a download calls this, and only the first registers.
+    @SuppressWarnings("ReferenceEquality") // A future is equal only to itself.
+    void runWhen(CompletableFuture<?> ready) {
+        if (ready == awaited && !ready.isDone()) return;
+        awaited = ready;
+        var _ = ready.whenComplete((_, _) -> run());
     }
 
     /// Null if the replica has to be looked up. An idle one may have been closed and replaced.

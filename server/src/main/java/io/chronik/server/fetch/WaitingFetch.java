@@ -1,6 +1,7 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
+import io.chronik.server.api.records.RemoteWaits;
 import io.chronik.server.fetch.PartitionReader.Outcome;
 import io.chronik.server.net.ClientRequest;
 import java.util.List;
@@ -11,9 +12,11 @@ import java.util.concurrent.Executor;
 ///
 /// One attempt runs at a time. It begins on the connection's event loop, and moves to a disk reader if some of its
 /// records are neither in memory nor in the page cache.
+///
+/// A fetch that has nothing because its records are being downloaded waits at least `remote.fetch.max.wait.ms`.
 final class WaitingFetch {
     /// What all fetches share. `diskReaders` may block.
-    record Context(Lane timers, Executor diskReaders, FetchResponder responder) {}
+    record Context(Lane timers, Executor diskReaders, FetchResponder responder, RemoteWaits remoteWaits) {}
 
     private final Context context;
     private final ClientRequest request;
@@ -21,6 +24,7 @@ final class WaitingFetch {
     private final FetchSession session;
     private final FetchSession.Turn turn;
     private final Runnable onEnd;
+    private final long startMs;
     private final long deadlineMs;
 
     /// `onEnd` runs when the fetch no longer needs `session`, before the client can send the next one.
@@ -37,7 +41,8 @@ final class WaitingFetch {
         this.session = session;
         this.turn = turn;
         this.onEnd = onEnd;
-        this.deadlineMs = context.timers.nowMs() + (session.isEmpty() ? 0 : terms.maxWaitMs());
+        this.startMs = context.timers.nowMs();
+        this.deadlineMs = startMs + (session.isEmpty() ? 0 : terms.maxWaitMs());
     }
 
     /// If this throws, the request fails with that exception.
@@ -54,13 +59,16 @@ final class WaitingFetch {
 
     private void read(List<FetchedPartition> results, boolean onDiskReader) {
         boolean due;
+        long untilMs = deadlineMs;
         try {
             Outcome outcome = PartitionReader.readAll(results, terms, onDiskReader);
             if (outcome == Outcome.NEEDS_DISK) {
                 context.diskReaders.execute(request.guarded(() -> read(results, true)));
                 return;
             }
-            due = outcome == Outcome.ENOUGH || context.timers.nowMs() >= deadlineMs || !session.isCurrent(turn);
+            if (outcome == Outcome.LOADING) untilMs = Math.max(untilMs, startMs + remoteWaitMs());
+            due = outcome == Outcome.ENOUGH || context.timers.nowMs() >= untilMs || !session.isCurrent(turn);
+            if (due && outcome == Outcome.LOADING && terms.neverWaits()) PartitionReader.failLoading(results);
             if (due && onDiskReader) results.forEach(FetchedPartition::load);
         } catch (RuntimeException broken) {
             results.forEach(FetchedPartition::release);
@@ -75,8 +83,12 @@ final class WaitingFetch {
             next.forEach(ReadAhead::load);
         } else {
             results.forEach(FetchedPartition::release);
-            session.await(turn, deadlineMs, this::wakeUp);
+            session.await(turn, untilMs, this::wakeUp);
         }
+    }
+
+    private long remoteWaitMs() {
+        return Math.min(FetchLimits.MAX_WAIT_MS, context.remoteWaits.fetchMs().getAsLong());
     }
 
     private void wakeUp() {

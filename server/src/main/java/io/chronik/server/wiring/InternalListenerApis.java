@@ -36,11 +36,15 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
         RaftHandler.APIS.forEach(api -> apis.add(api, raft));
         new InternalControllerHandlers(controller).handlers().forEach(apis::add);
         ofFeatures.forNodes().forEach(apis::add);
-        PartitionLookup lookup = new PartitionLookup(controller, node.replicas().registry());
+        PartitionLookup lookup = new PartitionLookup(controller, node.replicas().registry())
+                .with(node.resources().config());
         apis.add(ApiKeys.FETCH, fetch(raft, lookup));
         apis.add(
                 ApiKeys.LIST_OFFSETS,
-                new ListOffsetsHandler(lookup, node.resources().lanes().workers()));
+                new ListOffsetsHandler(
+                        lookup,
+                        node.resources().lanes().workers(),
+                        node.resources().lanes().lane("internal offset lookup timers")));
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 new ProtocolExtensions(Map.of(

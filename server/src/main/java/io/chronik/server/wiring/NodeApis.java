@@ -124,7 +124,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
 
     private void addRecords(Apis.Builder apis, ReadAuthorizer reads, FetchMeter fetched) {
         PartitionLookup lookup =
-                new PartitionLookup(node.metadata(), node.replicas().registry());
+                new PartitionLookup(node.metadata(), node.replicas().registry()).with(config());
         NodeMetrics metrics = node.resources().metrics();
         Lanes lanes = node.resources().lanes();
         LeaderHints leaders = new LeaderHints(node.metadata()::image, node.addresses());
@@ -148,7 +148,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
                         config().network().maxFetchBytes(),
                         reads,
                         node.resources().memory().pool(MemoryKind.FETCH_SESSIONS)));
-        apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers()));
+        apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers(), lanes.lane("offset lookup timers")));
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(
                 ApiKeys.DELETE_RECORDS,

@@ -7,6 +7,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Assignment;
+import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.TopicSettings;
@@ -17,8 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.State;
 
 /// Reads the node's state for each scrape. It reports nothing before the node has a cluster, or while it stops.
 final class NodeMetricsSource implements MetricsSource {
@@ -119,7 +123,7 @@ final class NodeMetricsSource implements MetricsSource {
                     assignment.replicas().size(),
                     assignment.isr().size(),
                     TopicSettings.of(image, topic, config).minInSyncReplicas(),
-                    view.log().startOffset(),
+                    view.startOffset(),
                     view.highWatermark(),
                     view.log().sizeBytes(),
                     undecided(now.replicas().late(), view)));

@@ -389,7 +389,7 @@ class ReplicatedReadsTest {
                                 new ListOffsetsPartition().setPartitionIndex(0).setTimestamp(timestamp)))));
         RecordedRequest request =
                 new RecordedRequest(RecordedRequest.received(ApiKeys.LIST_OFFSETS, version, data), connection);
-        new ListOffsetsHandler(lookup, Runnable::run).handle(request);
+        new ListOffsetsHandler(lookup, Runnable::run, node.time.pausableLane()).handle(request);
         return request.answer(ListOffsetsResponse.class)
                 .data()
                 .topics()

@@ -154,7 +154,11 @@ final class QueueProcess {
                 MAX_FETCH_BYTES,
                 ReadAuthorizer.ALL,
                 MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
-        return Map.of(ApiKeys.FETCH, fetch, ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers));
+        return Map.of(
+                ApiKeys.FETCH,
+                fetch,
+                ApiKeys.LIST_OFFSETS,
+                new ListOffsetsHandler(lookup, workers, node.process().quietLane()));
     }
 
     SimulatedProcess process() {

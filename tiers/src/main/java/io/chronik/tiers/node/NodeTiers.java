@@ -13,6 +13,8 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.collect.NodeCollector;
+import io.chronik.tiers.read.NodeReads;
+import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.RestoreReports;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.store.Manifests;
@@ -31,6 +33,7 @@ public final class NodeTiers implements TierPart {
     private final StoreMeter meter = new StoreMeter();
     private final NodeStores stores;
     private final NodeCollector access;
+    private final RemoteReads reads;
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
@@ -43,6 +46,7 @@ public final class NodeTiers implements TierPart {
         access = add(new NodeCollector(cluster, stores, backups));
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
         cluster.node().health().add(() -> RestoreReports.findings(cluster));
+        reads = add(new NodeReads(cluster, stores, manifests)).reads();
         add(new TierPart() {
             @Override
             public void onImage(ImageDelta delta) {
@@ -72,12 +76,16 @@ public final class NodeTiers implements TierPart {
         return stores;
     }
 
+    public RemoteReads reads() {
+        return reads;
+    }
+
     public NodeCollector access() {
         return access;
     }
 
     public RemotePart.Reader reader(TopicIdPartition id, RemoteLog log) {
-        return RemoteStorage.NONE.reader(id, log);
+        return reads.reader(id, log);
     }
 
     public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {

@@ -1,11 +1,14 @@
 package io.chronik.server.api.records;
 
+import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.LogView.TimestampAndOffset;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.RemotePart;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.net.ClientRequest;
@@ -14,7 +17,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -28,15 +33,18 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 
 /// ListOffsets: the earliest and latest offsets of a log, and offsets by timestamp. A lookup by timestamp may read
-/// and decompress batches, so such a request runs on a worker.
+/// and decompress batches, so such a request runs on a worker. If it needs the object store, the response waits for
+/// the download without a thread, up to the request's timeout (KIP-1075).
 public final class ListOffsetsHandler implements ApiHandler {
     private static final short FIRST_VERSION_WITH_EPOCH = 4;
     private static final short FIRST_VERSION_WITH_NOT_AVAILABLE = 5;
 
     private final PartitionLookup lookup;
     private final Executor workers;
+    private final Lane timers;
 
-    public ListOffsetsHandler(PartitionLookup lookup, Executor workers) {
+    public ListOffsetsHandler(PartitionLookup lookup, Executor workers, Lane timers) {
+        this.timers = timers;
         this.lookup = lookup;
         this.workers = workers;
     }
@@ -55,21 +63,58 @@ public final class ListOffsetsHandler implements ApiHandler {
 
     private void respond(ClientRequest request, ListOffsetsRequest body) {
         short version = request.header().apiVersion();
-        IsolationLevel isolation = body.isolationLevel();
         Set<TopicPartition> duplicates = duplicates(body);
         Set<TopicPartition> rejected = new HashSet<>();
         List<ListOffsetsTopicResponse> topics = new ArrayList<>();
+        List<CompletableFuture<?>> waiting = new ArrayList<>();
         for (ListOffsetsTopic topic : body.data().topics()) {
             List<ListOffsetsPartitionResponse> partitions = new ArrayList<>();
             for (ListOffsetsPartition partition : topic.partitions()) {
                 TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
-                if (!duplicates.contains(id)) partitions.add(offset(topic.name(), partition, isolation, version));
+                if (!duplicates.contains(id)) partitions.add(offset(topic.name(), partition, body, waiting));
                 else if (rejected.add(id)) partitions.add(failed(partition, Errors.INVALID_REQUEST));
             }
             topics.add(new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(partitions));
         }
-        if (version < FIRST_VERSION_WITH_EPOCH) forgetEpochs(topics);
-        request.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(topics)));
+        var _ = CompletableFuture.allOf(waiting.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, failure) -> request.guarded(() -> {
+                            if (failure != null) throw new IllegalStateException(failure);
+                            if (version < FIRST_VERSION_WITH_EPOCH) forgetEpochs(topics);
+                            request.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(topics)));
+                        })
+                        .run());
+    }
+
+    /// If the lookup has to wait, the result is filled in when the future that it adds to `waiting` completes.
+    private ListOffsetsPartitionResponse offset(
+            String topic, ListOffsetsPartition requested, ListOffsetsRequest body, List<CompletableFuture<?>> waiting) {
+        Supplier<ListOffsetsPartitionResponse> find =
+                () -> offset(topic, requested, body.isolationLevel(), body.version());
+        try {
+            return find.get();
+        } catch (NotLoaded loading) {
+            RemoteWaits waits = lookup.remoteWaits();
+            long timeoutMs = body.timeoutMs() > 0
+                    ? body.timeoutMs()
+                    : waits.listOffsetsMs().getAsLong();
+            ListOffsetsPartitionResponse late = failed(requested, Errors.REQUEST_TIMED_OUT);
+            // Only the epoch of the log start offset is missing. Tools ask for that offset all the time, and must
+            // work while the store is down.
+            if (requested.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP
+                    && lookup.find(topic, Uuid.ZERO_UUID, requested.partitionIndex())
+                            instanceof PartitionLookup.Found.Local(Partition replica)) {
+                late = at(requested, replica.view().startOffset(), ListOffsetsResponse.UNKNOWN_EPOCH);
+                timeoutMs = Math.min(timeoutMs, waits.fetchMs().getAsLong());
+            }
+            var result = new ListOffsetsPartitionResponse().setPartitionIndex(requested.partitionIndex());
+            waiting.add(
+                    WaitingLookup.after(loading, find, late, Math.min(timeoutMs, Integer.MAX_VALUE), timers, workers)
+                            .thenAccept(found -> result.setErrorCode(found.errorCode())
+                                    .setTimestamp(found.timestamp())
+                                    .setOffset(found.offset())
+                                    .setLeaderEpoch(found.leaderEpoch())));
+            return result;
+        }
     }
 
     private static void forgetEpochs(List<ListOffsetsTopicResponse> topics) {
@@ -121,7 +166,7 @@ public final class ListOffsetsHandler implements ApiHandler {
 
     private static ListOffsetsPartitionResponse offset(
             ListOffsetsPartition requested, PartitionView view, IsolationLevel isolation, short version) {
-        LogView log = view.log();
+        LogView log = view.whole();
         long end = isolation == IsolationLevel.READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         long timestamp = requested.timestamp();
         // Until its high watermark reaches the log end offset at its election, a new leader does not know which
@@ -137,17 +182,44 @@ public final class ListOffsetsHandler implements ApiHandler {
                     ? found(requested, log.maxTimestamp(end).orElse(null))
                     : failed(requested, notYet);
         }
-        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) return atStart(requested, view);
-        if (timestamp < 0) return found(requested, null); // There is no tiered storage.
+        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP)
+            return atOffset(
+                    requested, view, Math.max(view.startOffset(), view.log().startOffset()));
+        if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP) return atLastTiered(requested, view.remote());
+        if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP) return atNextUpload(requested, view);
         Optional<TimestampAndOffset> found = log.firstAtOrAfter(timestamp, end);
         if (found.isEmpty() && !view.servesLatest()) return failed(requested, notYet);
         return found(requested, found.orElse(null));
     }
 
-    /// In an empty log, the next record will have the current leader epoch.
     private static ListOffsetsPartitionResponse atStart(ListOffsetsPartition requested, PartitionView view) {
-        long start = view.log().startOffset();
-        return at(requested, start, view.log().epochAt(start).orElse(view.leaderEpoch()));
+        try {
+            return atOffset(requested, view, view.startOffset());
+        } catch (LogDamaged manifest) {
+            return at(requested, view.startOffset(), ListOffsetsResponse.UNKNOWN_EPOCH);
+        }
+    }
+
+    /// At the end of the log, the next record will have the current leader epoch.
+    private static ListOffsetsPartitionResponse atOffset(
+            ListOffsetsPartition requested, PartitionView view, long offset) {
+        return at(requested, offset, view.whole().epochAt(offset).orElse(view.leaderEpoch()));
+    }
+
+    /// KIP-1005.
+    private static ListOffsetsPartitionResponse atLastTiered(ListOffsetsPartition requested, RemotePart remote) {
+        if (!remote.isServed() || remote.startOffset() >= remote.endOffset()) return found(requested, null);
+        return at(requested, remote.endOffset() - 1, remote.lastEpoch());
+    }
+
+    /// KIP-1023.
+    private static ListOffsetsPartitionResponse atNextUpload(ListOffsetsPartition requested, PartitionView view) {
+        if (!view.tiered()) return found(requested, null);
+        long offset = Math.max(view.startOffset(), view.log().startOffset());
+        return atOffset(
+                requested,
+                view,
+                view.remote().isServed() ? Math.max(offset, view.remote().endOffset()) : offset);
     }
 
     private static ListOffsetsPartitionResponse at(ListOffsetsPartition requested, long offset, int epoch) {

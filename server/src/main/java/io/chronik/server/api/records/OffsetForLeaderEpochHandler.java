@@ -1,9 +1,12 @@
 package io.chronik.server.api.records;
 
 import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.read.NotLoaded;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.net.ClientRequest;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
@@ -46,8 +49,15 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler {
                 if (!view.leading()) yield result.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                 Errors stale = PartitionLookup.checkEpoch(requested.currentLeaderEpoch(), view.leaderEpoch());
                 if (stale != Errors.NONE) yield result.setErrorCode(stale.code());
-                EpochEnd end = view.log().endOf(requested.leaderEpoch());
-                yield result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+                try {
+                    EpochEnd end = view.whole().endOf(requested.leaderEpoch());
+                    yield result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+                } catch (NotLoaded manifest) {
+                    // The client asks again, and meanwhile its other partitions are not held up.
+                    yield result.setErrorCode(Errors.OFFSET_NOT_AVAILABLE.code());
+                } catch (LogDamaged manifest) {
+                    yield result.setErrorCode(ErrorMapping.of(manifest).code());
+                }
             }
         };
     }

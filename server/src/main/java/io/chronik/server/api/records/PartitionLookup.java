@@ -3,6 +3,7 @@ package io.chronik.server.api.records;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
+import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class PartitionLookup {
     private final Supplier<ClusterImage> image;
     private final Function<TopicIdPartition, Optional<Partition>> replicas;
+    private final RemoteWaits remoteWaits;
 
     public PartitionLookup(MetadataService metadata, PartitionRegistry registry) {
         this(metadata::image, registry::find);
@@ -25,8 +27,26 @@ public final class PartitionLookup {
 
     /// `replicas` looks up this node's replicas.
     public PartitionLookup(Supplier<ClusterImage> image, Function<TopicIdPartition, Optional<Partition>> replicas) {
+        this(image, replicas, RemoteWaits.DEFAULTS);
+    }
+
+    private PartitionLookup(
+            Supplier<ClusterImage> image,
+            Function<TopicIdPartition, Optional<Partition>> replicas,
+            RemoteWaits remoteWaits) {
         this.image = image;
         this.replicas = replicas;
+        this.remoteWaits = remoteWaits;
+    }
+
+    /// A lookup for requests that follow the settings of `node`, and not the defaults.
+    public PartitionLookup with(NodeConfig node) {
+        return new PartitionLookup(image, replicas, RemoteWaits.of(image, node));
+    }
+
+    /// How long to wait for the remote part of a replica that was found here.
+    public RemoteWaits remoteWaits() {
+        return remoteWaits;
     }
 
     /// A local replica, or the error that explains why there is none.

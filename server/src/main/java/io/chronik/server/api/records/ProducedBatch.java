@@ -97,7 +97,7 @@ final class ProducedBatch implements Runnable, AppendReply {
         partition().lane().execute(() -> {
             if (why.error().exception() instanceof RetriableException)
                 partition().onRetriableRejection(records());
-            long logStartOffset = partition().view().log().startOffset();
+            long logStartOffset = partition().view().startOffset();
             on(
                     why.error() == Errors.NOT_LEADER_OR_FOLLOWER
                             ? new AppendOutcome.NotLeader()

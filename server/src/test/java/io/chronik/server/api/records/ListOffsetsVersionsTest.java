@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.net.RecordedRequest;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ListOffsetsVersionsTest {
-    private final ListOffsetsHandler handler =
-            new ListOffsetsHandler(new PartitionLookup(() -> ClusterImage.EMPTY, _ -> Optional.empty()), Runnable::run);
+    private final ListOffsetsHandler handler = new ListOffsetsHandler(
+            new PartitionLookup(() -> ClusterImage.EMPTY, _ -> Optional.empty()),
+            Runnable::run,
+            new VirtualTime().pausableLane());
 
     /// The question is looked at before the topic, which does not exist here.
     @ParameterizedTest

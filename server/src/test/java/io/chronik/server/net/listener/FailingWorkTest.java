@@ -224,7 +224,7 @@ class FailingWorkTest {
         apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(metadata, (_, _) -> Optional.empty()));
         apis.add(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, 100));
         new ControllerHandlers(metadata).of(ControllerRequests.OF_CLIENTS).forEach(apis::add);
-        apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, this::runElsewhere));
+        apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, this::runElsewhere, new DirectLane()));
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
         apis.add(

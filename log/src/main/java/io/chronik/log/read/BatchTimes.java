@@ -1,0 +1,33 @@
+package io.chronik.log.read;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.RecordCursor;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/// Finds a record by timestamp inside one batch.
+public final class BatchTimes {
+    private BatchTimes() {}
+
+    /// The first record of the batch at `at` that is in [startOffset, limitOffset) and not older than `timestampMs`.
+    public static Optional<LogView.TimestampAndOffset> firstAtOrAfter(
+            ByteBuffer batches, int at, long timestampMs, long startOffset, long limitOffset) throws IOException {
+        long baseOffset = BatchHeader.baseOffset(batches, at);
+        boolean logAppendTime = BatchHeader.isLogAppendTime(batches, at);
+        int count = BatchHeader.recordCount(batches, at);
+        try (RecordCursor cursor = RecordCursor.over(batches, at, RecordCursor.Caps.NONE)) {
+            for (int i = 0; i < count; i++) {
+                cursor.next();
+                long offset = baseOffset + cursor.offsetDelta();
+                long timestamp = logAppendTime ? BatchHeader.maxTimestamp(batches, at) : cursor.timestamp();
+                if (offset >= limitOffset) break;
+                if (offset >= startOffset && timestamp >= timestampMs) {
+                    return Optional.of(
+                            new LogView.TimestampAndOffset(timestamp, offset, BatchHeader.leaderEpoch(batches, at)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,104 @@
+package io.chronik.tiers.read;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.BatchTimes;
+import io.chronik.log.read.LogView;
+import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.format.SegmentIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// Finds records by timestamp among the offsets [startOffset, endOffset) of `segments`. It loads only the indexes and
+/// blocks whose largest timestamp allows an answer. Its methods throw [NotLoaded] or [LogDamaged].
+record RemoteTimeLookup(
+        RemoteReads.Context context,
+        TopicIdPartition partition,
+        List<RemoteSegment> segments,
+        long startOffset,
+        long endOffset) {
+    private record Searched(Optional<LogView.TimestampAndOffset> found, long maxTimestamp) {}
+
+    Optional<LogView.TimestampAndOffset> firstAtOrAfter(long timestampMs) {
+        for (RemoteSegment segment : segments) {
+            if (segment.baseOffset() >= endOffset) break;
+            if (segment.maxTimestamp() < timestampMs) continue;
+            for (SegmentIndex.Block block : blocksOf(segment)) {
+                if (block.maxTimestamp() < timestampMs) continue;
+                SearchedBlocks.Range range = rangeOf(segment, block);
+                SearchedBlocks.Known known = context.searched().of(range);
+                if (known != null && known.noneFromMs() <= timestampMs) continue;
+                var found = search(range, timestampMs).found;
+                if (found.isPresent()) return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The largest timestamp of a batch, or `floorMs` if none is larger.
+    long maxTimestamp(long floorMs) {
+        long max = floorMs;
+        List<RemoteSegment> cut = new ArrayList<>(2);
+        for (RemoteSegment segment : segments) {
+            if (segment.baseOffset() >= endOffset) break;
+            if (isWhole(segment.baseOffset(), segment.endOffset())) max = Math.max(max, segment.maxTimestamp());
+            else cut.add(segment);
+        }
+        for (RemoteSegment segment : cut) {
+            if (segment.maxTimestamp() <= max) continue;
+            for (SegmentIndex.Block block : blocksOf(segment).reversed()) {
+                if (block.maxTimestamp() > max) max = Math.max(max, maxTimestamp(segment, block));
+            }
+        }
+        return max;
+    }
+
+    private long maxTimestamp(RemoteSegment segment, SegmentIndex.Block block) {
+        if (isWhole(block.baseOffset(), block.endOffset())) return block.maxTimestamp();
+        SearchedBlocks.Range range = rangeOf(segment, block);
+        SearchedBlocks.Known known = context.searched().of(range);
+        return known == null ? search(range, Long.MAX_VALUE).maxTimestamp : known.maxTimestamp();
+    }
+
+    private boolean isWhole(long from, long end) {
+        return from >= startOffset && end <= endOffset;
+    }
+
+    private List<SegmentIndex.Block> blocksOf(RemoteSegment segment) {
+        SegmentIndex index = context.cache().index(partition, segment);
+        int end = Math.min(index.blocks().size(), index.blockAt(endOffset - 1) + 1);
+        return index.blocks().subList(index.blockAt(startOffset), end);
+    }
+
+    private SearchedBlocks.Range rangeOf(RemoteSegment segment, SegmentIndex.Block block) {
+        return new SearchedBlocks.Range(
+                segment, Math.max(startOffset, block.baseOffset()), Math.min(endOffset, block.endOffset()));
+    }
+
+    private Searched search(SearchedBlocks.Range range, long timestampMs) {
+        Part block = context.cache().pin(partition, range.segment(), range.fromOffset());
+        try {
+            ByteBuffer batches = block.batches();
+            long max = -1;
+            for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
+                if (BatchHeader.baseOffset(batches, at) >= endOffset) break;
+                if (BatchHeader.lastOffset(batches, at) < startOffset) continue;
+                max = Math.max(max, BatchHeader.maxTimestamp(batches, at));
+                if (BatchHeader.maxTimestamp(batches, at) < timestampMs) continue;
+                var found = BatchTimes.firstAtOrAfter(batches, at, timestampMs, startOffset, endOffset);
+                if (found.isPresent()) return new Searched(found, max);
+            }
+            context.searched().add(range, new SearchedBlocks.Known(max, timestampMs));
+            return new Searched(Optional.empty(), max);
+        } catch (IOException unreadable) {
+            throw LogFailure.of("lookup by timestamp in " + range.segment().key(), unreadable);
+        } finally {
+            context.cache().onRead(block, false);
+            context.cache().unpin(block);
+        }
+    }
+}
