@@ -20,6 +20,7 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
+import io.chronik.tiers.copy.CopyCommit;
 import io.chronik.tiers.node.NodeTiers;
 import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
@@ -81,6 +82,7 @@ public final class TiersFeature implements Feature, RemoteStorage {
                 OwnerRequest.TAG,
                 () -> new OwnerService(
                         cluster.metadata(), hasStore ? tiers().access().ownership() : Optional.empty()));
+        Extensions.decide(cluster, CopyCommit.TAG, () -> CopyCommit.DECISION);
         Extensions.decide(cluster, ClaimChanges.TAG, () -> ClaimChanges.DECISION);
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
     }

@@ -91,6 +91,16 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS));
     }
 
+    /// The clock by which the replicas apply retention.
+    public WallClock wallClock() {
+        return wallClock;
+    }
+
+    /// Of the data directory. Throws `LogFailure` if the disk cannot be measured.
+    public LogStore.Usage diskUsage() {
+        return store.usage();
+    }
+
     public PartitionMaintenance maintenance() {
         return maintenance;
     }

@@ -10,9 +10,10 @@ import io.chronik.replication.RemotePart;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.collect.NodeCollector;
+import io.chronik.tiers.copy.Copier;
+import io.chronik.tiers.copy.NodeCopier;
 import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.RestoreReports;
@@ -34,6 +35,7 @@ public final class NodeTiers implements TierPart {
     private final NodeStores stores;
     private final NodeCollector access;
     private final RemoteReads reads;
+    private final Copier copier;
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
@@ -44,6 +46,7 @@ public final class NodeTiers implements TierPart {
             if (!points.entries().isEmpty()) throw new IllegalStateException("Cannot read the backup points.");
         });
         access = add(new NodeCollector(cluster, stores, backups));
+        copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
         cluster.node().health().add(() -> RestoreReports.findings(cluster));
         reads = add(new NodeReads(cluster, stores, manifests)).reads();
@@ -80,6 +83,10 @@ public final class NodeTiers implements TierPart {
         return reads;
     }
 
+    public Copier copier() {
+        return copier;
+    }
+
     public NodeCollector access() {
         return access;
     }
@@ -89,7 +96,7 @@ public final class NodeTiers implements TierPart {
     }
 
     public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
-        return RemoteStorage.NONE.deleteRecords(partition, offset);
+        return copier.deleteRecords(partition, offset);
     }
 
     @Override

@@ -1,0 +1,307 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.base.Lane;
+import io.chronik.log.LogStore;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.WallClock;
+import io.chronik.server.partitions.RemoteParts;
+import io.chronik.tiers.store.Manifests;
+import io.chronik.tiers.store.Stores;
+import io.chronik.tiers.store.WriteAccess;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Copies the partitions that a node leads to the object store, and maintains their remote logs (ADR 0101).
+///
+/// All state is owned by one lane. The public methods may be called on any thread, and none blocks. The queues hold at
+/// most one entry for each partition.
+public final class Copier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
+    private static final int PLANS_PER_TASK = 256;
+    private static final long WARNING_PAUSE_MS = 30_000;
+
+    private final int nodeId;
+    private final Collection<Partition> partitions;
+    private final Supplier<ClusterImage> image;
+    private final CopyConfig config;
+    private final Ports ports;
+    private final Lane lane;
+    private final CommitQueue commits;
+    private final DiskRelief relief;
+    private final Throttle throttle = new Throttle();
+    private final Map<Partition, LedPartition> led = new LinkedHashMap<>();
+    private final SequencedSet<LedPartition> awaitingTurn = new LinkedHashSet<>();
+    private final List<Planning> toPlan = new ArrayList<>();
+    private final Map<String, TopicCopySettings> topics = new HashMap<>();
+    private volatile List<LedPartition> published = List.of();
+    private volatile boolean isClosed;
+
+    private ClusterImage configured;
+    private CopySettings settings;
+    private int transferCount;
+    private boolean lacksAccess;
+    private boolean isCheckingDisk;
+    private boolean isDiskFilling;
+    private long hurriedToMs = -1;
+    private long warnAtMs = Long.MIN_VALUE;
+
+    /// @param disk runs work that reads the local logs, and is never interrupted
+    /// @param ids random numbers for the keys of new objects. It is called on `disk`.
+    /// @param controller submits [CopyCommit#DECISION]
+    /// @param diskUsage of the data directory. It is called on `disk`.
+    public record Ports(
+            Lane lane,
+            Executor disk,
+            WallClock clock,
+            LongSupplier ids,
+            Stores stores,
+            WriteAccess access,
+            Manifests manifests,
+            Function<CopyCommit, CompletableFuture<CopyCommit.Results>> controller,
+            Supplier<LogStore.Usage> diskUsage) {}
+
+    private record Planning(LedPartition partition, Situation situation) {}
+
+    /// `partitions` is a live view of the node's replicas.
+    public Copier(
+            int nodeId,
+            Collection<Partition> partitions,
+            Supplier<ClusterImage> image,
+            CopyConfig config,
+            Ports ports) {
+        this.nodeId = nodeId;
+        this.partitions = partitions;
+        this.image = image;
+        this.config = config;
+        this.ports = ports;
+        this.lane = ports.lane();
+        this.commits = new CommitQueue(lane, ports.controller());
+        this.relief = new DiskRelief(partitions, ports.diskUsage());
+        this.configured = image.get();
+        this.settings = config.node(configured);
+    }
+
+    public void start() {
+        lane.execute(this::tick);
+    }
+
+    /// See `RemoteStorage#deleteRecords`. It waits neither for the store nor for an upload.
+    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+        CompletableFuture<Long> done = new CompletableFuture<>();
+        lane.execute(() -> {
+            PartitionView view = partition.view();
+            if (isClosed || !view.leading()) done.completeExceptionally(Errors.NOT_LEADER_OR_FOLLOWER.exception());
+            else follow(partition, view).deleteRecords(offset, done);
+        });
+        return done;
+    }
+
+    /// Uploads without waiting for any interval, until each partition's `completeMs` has reached `sinceMs`.
+    public void hurry(long sinceMs) {
+        lane.execute(() -> {
+            if (isClosed || sinceMs <= hurriedToMs) return;
+            hurriedToMs = sinceMs;
+            led.values().forEach(LedPartition::invalidatePlan);
+            advanceAll();
+        });
+    }
+
+    /// The partitions that this node leads, and that are backed up or have a copy. A new one appears within a tick.
+    public List<CopyStatus> status() {
+        return published.stream()
+                .flatMap(partition -> partition.status().stream())
+                .toList();
+    }
+
+    /// Does not wait for the store. Uploads in flight are never committed.
+    @Override
+    public void close() {
+        isClosed = true;
+        lane.execute(() -> {
+            led.values().forEach(LedPartition::end);
+            led.clear();
+            published = List.of();
+        });
+    }
+
+    private void tick() {
+        if (isClosed) return;
+        if (lacksAccess && ports.access().generation().isPresent()) {
+            lacksAccess = false;
+            led.values().forEach(LedPartition::invalidatePlan);
+        }
+        advanceAll();
+        checkDisk();
+        lane.after(settings.tickMs(), this::tick);
+    }
+
+    private void advanceAll() {
+        refreshSettings();
+        if (MetadataVersions.finalized(image.get()) < MetadataVersions.TIERS) return;
+        boolean hasChanged = led.entrySet()
+                .removeIf(entry -> endIfOver(entry.getValue(), entry.getKey().view()));
+        for (Partition partition : partitions) {
+            PartitionView view = partition.view();
+            if (view.leading() && isCopied(view)) follow(partition, view).advance();
+        }
+        if (hasChanged || published.size() != led.size()) published = List.copyOf(led.values());
+    }
+
+    private boolean endIfOver(LedPartition partition, PartitionView view) {
+        if (partition.leads(view) && isCopied(view)) return false;
+        if (partition.leads(view) && partition.isBusy()) {
+            partition.advance();
+            return false;
+        }
+        partition.end();
+        return true;
+    }
+
+    private boolean isCopied(PartitionView view) {
+        return settings.backsUp() || view.tiered() || !RemoteParts.logOf(view).isEmpty();
+    }
+
+    private LedPartition follow(Partition partition, PartitionView view) {
+        LedPartition known = led.get(partition);
+        if (known != null && known.leads(view)) return known;
+        if (known != null) {
+            known.end();
+            published = List.of();
+        }
+        LedPartition added = new LedPartition(this, ports, partition, view.leaderEpoch());
+        led.put(partition, added);
+        return added;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An image shares the configs of its predecessor unless they have changed.
+    private void refreshSettings() {
+        ClusterImage current = image.get();
+        if (current.configs() == configured.configs()) return;
+        configured = current;
+        settings = config.node(current);
+        topics.clear();
+        led.values().forEach(LedPartition::invalidatePlan);
+    }
+
+    private void checkDisk() {
+        if (isCheckingDisk) return;
+        isCheckingDisk = true;
+        int limitPercent = settings.diskPercent();
+        var _ = CompletableFuture.supplyAsync(() -> relief.check(limitPercent), ports.disk())
+                .whenComplete((isFilling, failure) -> lane.execute(() -> {
+                    isCheckingDisk = false;
+                    if (failure != null) LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
+                    else if (isFilling != isDiskFilling) {
+                        isDiskFilling = isFilling;
+                        led.values().forEach(LedPartition::invalidatePlan);
+                    }
+                }));
+    }
+
+    // ---- For LedPartition, on the lane ----
+
+    int nodeId() {
+        return nodeId;
+    }
+
+    CommitQueue commits() {
+        return commits;
+    }
+
+    CopySettings settings() {
+        return settings;
+    }
+
+    /// They are no older than any view that has been read.
+    TopicCopySettings settingsOf(String topic) {
+        refreshSettings();
+        return topics.computeIfAbsent(topic, name -> config.topic(configured, name));
+    }
+
+    boolean isDiskFilling() {
+        return isDiskFilling;
+    }
+
+    long hurriedToMs() {
+        return hurriedToMs;
+    }
+
+    long throttle(long sizeBytes) {
+        return throttle.take(sizeBytes, settings.bytesPerSecond(), lane.nowMs());
+    }
+
+    void plan(LedPartition partition, Situation situation) {
+        if (toPlan.isEmpty()) lane.execute(this::startPlanning);
+        toPlan.add(new Planning(partition, situation));
+    }
+
+    private void startPlanning() {
+        for (int from = 0; from < toPlan.size(); from += PLANS_PER_TASK) {
+            List<Planning> some = List.copyOf(toPlan.subList(from, Math.min(from + PLANS_PER_TASK, toPlan.size())));
+            ports.disk().execute(() -> {
+                List<Runnable> results = some.stream().map(Copier::planned).toList();
+                lane.execute(() -> results.forEach(Runnable::run));
+            });
+        }
+        toPlan.clear();
+    }
+
+    private static Runnable planned(Planning planning) {
+        try {
+            Planner.Plan plan = Planner.plan(planning.situation);
+            return () -> planning.partition.onPlanned(planning.situation, plan);
+        } catch (RuntimeException unreadable) {
+            return () -> planning.partition.onPlanningFailed(unreadable);
+        }
+    }
+
+    void awaitTurn(LedPartition partition) {
+        awaitingTurn.add(partition);
+        startTransfers();
+    }
+
+    void onTransferEnded() {
+        transferCount--;
+        startTransfers();
+    }
+
+    private void startTransfers() {
+        while (transferCount < settings.concurrency() && !awaitingTurn.isEmpty()) {
+            if (awaitingTurn.removeFirst().onTurn()) transferCount++;
+        }
+    }
+
+    /// All partitions are planned again when the node may write.
+    void onNoAccess() {
+        lacksAccess = true;
+    }
+
+    /// One cause usually fails many partitions, so most failures are only in their status.
+    void onFailure(TopicIdPartition partition, String why) {
+        boolean warns = lane.nowMs() >= warnAtMs;
+        if (warns) warnAtMs = lane.nowMs() + WARNING_PAUSE_MS;
+        LOG.atLevel(warns ? Level.WARN : Level.DEBUG)
+                .addKeyValue("partition", partition)
+                .addKeyValue("cause", why)
+                .log("could not update the copy in the object store; will retry");
+    }
+}

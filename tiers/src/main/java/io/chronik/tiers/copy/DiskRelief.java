@@ -1,0 +1,101 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.log.LogStore;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.segment.SegmentInfo;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.partitions.RemoteParts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Frees a disk that is filling up by dropping the local segments that are in the object store, oldest first, on
+/// leaders and followers. It may block on the disk.
+final class DiskRelief {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
+
+    /// It frees this much more than it must, so that it does not run all the time.
+    private static final int MARGIN_PERCENT = 2;
+
+    /// Files are deleted in the background, so the usage is out of date for a moment after a drop.
+    private static final int CHECKS_AFTER_DROP = 2;
+
+    private final Collection<Partition> partitions;
+    private final Supplier<LogStore.Usage> disk;
+    private int checksToSkip;
+
+    /// `newestMs` also covers the partition's earlier segments, which must go first.
+    private record Droppable(Partition partition, long endOffset, long sizeBytes, long newestMs) {}
+
+    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk) {
+        this.partitions = partitions;
+        this.disk = disk;
+    }
+
+    /// Returns whether more than `limitPercent` of the disk is used.
+    boolean check(int limitPercent) {
+        LogStore.Usage usage = disk.get();
+        long excessBytes =
+                usage.totalBytes() - usage.usableBytes() - (long) (usage.totalBytes() * (limitPercent / 100.0));
+        boolean isFilling = usage.totalBytes() > 0 && excessBytes > 0;
+        if (checksToSkip > 0) checksToSkip--;
+        else if (isFilling) drop(excessBytes + usage.totalBytes() / 100 * MARGIN_PERCENT);
+        return isFilling;
+    }
+
+    private void drop(long wantedBytes) {
+        List<Droppable> droppable = new ArrayList<>();
+        for (Partition partition : partitions) addDroppable(partition, droppable);
+        droppable.sort(Comparator.comparingLong(Droppable::newestMs));
+        Map<Partition, Long> endOffsets = new LinkedHashMap<>();
+        long sizeBytes = 0;
+        for (Droppable segment : droppable) {
+            if (sizeBytes >= wantedBytes) break;
+            endOffsets.put(segment.partition, segment.endOffset);
+            sizeBytes += segment.sizeBytes;
+        }
+        if (endOffsets.isEmpty()) return;
+        checksToSkip = CHECKS_AFTER_DROP;
+        LOG.atInfo()
+                .addKeyValue("partitions", endOffsets.size())
+                .addKeyValue("bytes", sizeBytes)
+                .log("the disk is filling up; dropping local segments that are in the object store");
+        endOffsets.forEach((partition, endOffset) -> partition.lane().execute(() -> drop(partition, endOffset)));
+    }
+
+    private static void addDroppable(Partition partition, List<Droppable> droppable) {
+        PartitionView view = partition.view();
+        long limitOffset = Math.min(view.remote().endOffset(), view.highWatermark());
+        if (!isTiered(view) || view.log().startOffset() >= limitOffset) return;
+        long newestMs = -1;
+        for (SegmentInfo segment : view.log().segmentsFrom(0)) {
+            if (segment.nextOffset() > limitOffset || segment.sizeBytes() == 0) return;
+            newestMs = Math.max(newestMs, segment.newestMs());
+            droppable.add(new Droppable(partition, segment.nextOffset(), segment.sizeBytes(), newestMs));
+        }
+    }
+
+    /// A restored copy stops being served once the leader has all its records.
+    private static boolean isTiered(PartitionView view) {
+        return RemoteParts.logOf(view).mode() == RemoteLog.Mode.TIERED;
+    }
+
+    private static void drop(Partition partition, long endOffset) {
+        try {
+            if (isTiered(partition.view())) partition.dropUploaded(endOffset);
+        } catch (LogFailure failure) {
+            LOG.atError()
+                    .setCause(failure)
+                    .addKeyValue("partition", partition.id())
+                    .log("could not drop uploaded segments");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.objectstore.Content;
+import io.chronik.tiers.format.SegmentBuilder;
+import io.chronik.tiers.format.SegmentIndex;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+
+/// A segment object whose batches are still in the local log. Each attempt reads them again, one block at a time, so
+/// a slow store keeps neither a file open nor much in memory. A block that is not what the scan saw fails the upload.
+final class SegmentContent implements Content {
+    private final LogView log;
+    private final SegmentBuilder.Built built;
+
+    SegmentContent(LogView log, SegmentBuilder.Built built) {
+        this.log = log;
+        this.built = built;
+    }
+
+    @Override
+    public long sizeBytes() {
+        return built.segment().objectBytes();
+    }
+
+    @Override
+    public int crc32c() {
+        return built.crc32c();
+    }
+
+    @Override
+    public InputStream open() {
+        return new SequenceInputStream(new Blocks(), new ByteArrayInputStream(built.indexBytes()));
+    }
+
+    private final class Blocks extends InputStream {
+        private final Iterator<SegmentIndex.Block> blocks =
+                built.index().blocks().iterator();
+        private final ByteBuffer buffer = ByteBuffer.allocate(built.index().blocks().stream()
+                        .mapToInt(SegmentIndex.Block::sizeBytes)
+                        .max()
+                        .orElseThrow())
+                .limit(0);
+
+        @Override
+        public int read() throws IOException {
+            return fill() ? Byte.toUnsignedInt(buffer.get()) : -1;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            if (!fill()) return -1;
+            int count = Math.min(length, buffer.remaining());
+            buffer.get(target, offset, count);
+            return count;
+        }
+
+        private boolean fill() throws IOException {
+            if (buffer.hasRemaining()) return true;
+            if (!blocks.hasNext()) return false;
+            SegmentIndex.Block block = blocks.next();
+            boolean isRead = false;
+            try {
+                isRead = read(block) && block.matches(buffer.flip());
+            } catch (RuntimeException failure) {
+                throw new IOException("cannot read the log at offset " + block.baseOffset() + ": " + failure, failure);
+            } finally {
+                if (!isRead) buffer.limit(0);
+            }
+            if (!isRead)
+                throw new IOException("the log changed at offset " + block.baseOffset() + " during its upload");
+            return true;
+        }
+
+        private boolean read(SegmentIndex.Block block) throws IOException {
+            buffer.clear().limit(block.sizeBytes());
+            for (long offset = block.baseOffset(); buffer.hasRemaining(); ) {
+                int start = buffer.position();
+                try (LogSlice slice = log.read(offset, block.endOffset(), buffer.remaining(), true)) {
+                    if (slice.sizeBytes() == 0 || slice.sizeBytes() > buffer.remaining()) return false;
+                    slice.copyTo(buffer);
+                }
+                ByteBuffer batches = buffer.slice(start, buffer.position() - start);
+                if (buffer.hasRemaining()) offset = endOffset(batches);
+                if (offset < 0) return false;
+            }
+            return true;
+        }
+
+        /// -1 if the bytes are not whole batches.
+        private static long endOffset(ByteBuffer batches) {
+            long endOffset = -1;
+            for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
+                if (!BatchHeader.isWhole(batches, at)) return -1;
+                endOffset = BatchHeader.lastOffset(batches, at) + 1;
+            }
+            return endOffset;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.PartitionView;
+import io.chronik.tiers.format.Manifest;
+import java.util.Optional;
+import java.util.Set;
+
+/// All that the [Planner] knows about a partition.
+///
+/// @param view of a leader that `servesLatest`
+/// @param log the remote log that `view` has
+/// @param manifest of `log`, if it is in memory
+/// @param nowMs the wall-clock time, read before `view`
+record Situation(
+        PartitionView view,
+        RemoteLog log,
+        Optional<Manifest> manifest,
+        TopicCopySettings topic,
+        CopySettings node,
+        long nowMs,
+        long retentionNowMs,
+        Progress progress) {
+
+    /// @param pendingMs how long the oldest stable record has waited for its upload
+    /// @param completeMs see [CopyStatus]
+    /// @param emptyEnd compaction has left no batch between the end of the copy and this offset
+    record Progress(long pendingMs, long completeMs, long emptyEnd, Set<Flag> flags) {}
+
+    enum Flag {
+        /// Pending records do not wait for their interval.
+        HURRIED,
+        DISK_FILLING,
+        UPLOADING,
+        RETENTION_CHECK_DUE,
+        /// A whole copy has failed, and no upload has succeeded since.
+        WHOLE_COPY_FAILED
+    }
+
+    boolean has(Flag flag) {
+        return progress.flags.contains(flag);
+    }
+}
