@@ -2,6 +2,7 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.base.Lazy;
@@ -18,6 +19,9 @@ import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.backup.BackupService;
+import io.chronik.tiers.backup.BackupSettings;
+import io.chronik.tiers.backup.NodeBackup;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.copy.CopyCommit;
@@ -52,6 +56,8 @@ public final class TiersFeature implements Feature, RemoteStorage {
     @Override
     public void checkSettings(NodeSettings settings, List<String> problems) {
         StoreSettings.check(settings, problems);
+        if (settings.isSet(BackupSettings.ENABLE) || settings.isSet(BackupSettings.KEY_FILE))
+            BackupSettings.check(settings, problems);
         if (restores(settings) || settings.set().containsKey(RestoreSettings.TIME))
             RestoreSettings.check(settings, problems);
     }
@@ -84,6 +90,14 @@ public final class TiersFeature implements Feature, RemoteStorage {
                         cluster.metadata(), hasStore ? tiers().access().ownership() : Optional.empty()));
         Extensions.decide(cluster, CopyCommit.TAG, () -> CopyCommit.DECISION);
         Extensions.decide(cluster, ClaimChanges.TAG, () -> ClaimChanges.DECISION);
+        Extensions.serve(
+                cluster, BackupRequest.TAG, () -> new BackupService(hasStore ? tiers().backup() : Optional.empty()));
+        if (hasStore)
+            cluster.apis()
+                    .addInterBrokerExtension(
+                            NodeBackup.PEER_TAG,
+                            request -> Thread.startVirtualThread(request.guarded(
+                                    () -> tiers().backup().orElseThrow().handle(request))));
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
     }
 

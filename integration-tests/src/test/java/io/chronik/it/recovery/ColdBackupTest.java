@@ -60,6 +60,7 @@ class ColdBackupTest {
         await("all nodes").until(() -> restored.active().size() == 3);
         page.run("--strict");
         produced.assertAllThere(restored);
+        page.exempt("chronik backup", "ContinuousBackupTest runs it").exempt("openssl", "ContinuousBackupTest runs it");
         page.assertEveryCommandCovered();
     }
 }

@@ -9,7 +9,6 @@ import io.chronik.server.authorization.Permission;
 import io.chronik.server.extension.ExtensionService;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
@@ -17,8 +16,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 /// requires Alter.
 ///
 /// @param backup empty if this node has no store
-public record BackupService(Supplier<Optional<NodeBackup>> backup)
-        implements ExtensionService<BackupRequest, BackupStatus> {
+public record BackupService(Optional<NodeBackup> backup) implements ExtensionService<BackupRequest, BackupStatus> {
     @Override
     public Extension<BackupRequest, BackupStatus> extension() {
         return BackupRequest.extension();
@@ -33,7 +31,7 @@ public record BackupService(Supplier<Optional<NodeBackup>> backup)
 
     @Override
     public BackupStatus handle(BackupRequest request, ClientPermissions permissions) {
-        return backup.get().orElseThrow(BackupService::switchedOff).submit(request);
+        return backup.orElseThrow(BackupService::switchedOff).submit(request);
     }
 
     @Override

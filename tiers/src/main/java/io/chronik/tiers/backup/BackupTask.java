@@ -85,7 +85,7 @@ final class BackupTask {
             return isDone ? periodMs : HURRY_POLL_MS;
         } catch (RuntimeException e) {
             onFailure(e);
-            if (hurry != null && isOverdue(hurry)) wanted.compareAndSet(hurry, null);
+            if (hurry != null && (isOverdue(hurry) || e instanceof ForeignBackup)) wanted.compareAndSet(hurry, null);
             return Math.min(periodMs, RETRY_MS);
         }
     }

@@ -14,18 +14,18 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.copy.Copier;
+import io.chronik.tiers.copy.CopyStatus;
 import io.chronik.tiers.store.TierPart;
 import io.chronik.tiers.store.WriteAccess;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.NotControllerException;
@@ -45,21 +45,12 @@ public final class NodeBackup implements TierPart {
     /// The controller asks at least once per interval, unless a request to the store hangs.
     private static final long SILENCE_SLACK_MS = 120_000;
 
-    /// The partitions that this node leads and copies. The methods may block.
-    public interface Copies {
-        /// For each, the last time at which all that was then committed was in its remote log, or -1.
-        Map<TopicIdPartition, Long> completeMs();
-
-        /// Copies without delay what was committed at `sinceMs`.
-        void hurry(long sinceMs);
-    }
-
     private final MetadataService metadata;
     private final int nodeId;
     private final BackupPeers peers;
     private final ObjectStore store;
     private final WriteAccess access;
-    private final Copies copies;
+    private final Copier copier;
     private final BackupSettings settings;
     private final StoredRoots roots;
     private final WallClock clock;
@@ -70,22 +61,16 @@ public final class NodeBackup implements TierPart {
     private volatile long askedNs = System.nanoTime();
     private volatile boolean closed;
 
-    public NodeBackup(
-            ClusterContext cluster,
-            ObjectStore store,
-            WriteAccess access,
-            Copies copies,
-            StoredRoots roots,
-            WallClock clock) {
+    public NodeBackup(ClusterContext cluster, ObjectStore store, WriteAccess access, Copier copier, StoredRoots roots) {
         this.metadata = cluster.metadata();
         this.nodeId = cluster.nodeId();
         this.peers = new BackupPeers(cluster.peers());
         this.store = store;
         this.access = access;
-        this.copies = copies;
+        this.copier = copier;
         this.settings = BackupSettings.of(cluster.node().config().settings());
         this.roots = roots;
-        this.clock = clock;
+        this.clock = cluster.replicas().wallClock();
     }
 
     @Override
@@ -160,17 +145,14 @@ public final class NodeBackup implements TierPart {
 
     private NodeProgress progress(boolean hurry) {
         askedNs = System.nanoTime();
-        if (hurry) copies.hurry(clock.nowMs());
-        Map<TopicIdPartition, Long> completeMs = settings.enabled() ? copies.completeMs() : Map.of();
-        ClusterImage image = metadata.image();
-        List<NodeProgress.Copy> partitions = new ArrayList<>();
-        completeMs.forEach((id, timeMs) -> {
-            long endOffset =
-                    image.tiers().remoteLog(id.topicId(), id.partition()).endOffset();
-            partitions.add(new NodeProgress.Copy(id.topicId(), id.partition(), endOffset, timeMs));
-        });
-        return new NodeProgress(
-                nodeId, settings.enabled(), keyFingerprint(), image.appliedIndex(), clock.nowMs(), partitions);
+        if (hurry) copier.hurry(clock.nowMs());
+        List<CopyStatus> copies = settings.enabled() ? copier.status() : List.of();
+        List<NodeProgress.Copy> partitions = copies.stream()
+                .map(copy -> new NodeProgress.Copy(
+                        copy.partition().topicId(), copy.partition().partition(), copy.endOffset(), copy.completeMs()))
+                .toList();
+        long index = metadata.image().appliedIndex();
+        return new NodeProgress(nodeId, settings.enabled(), keyFingerprint(), index, clock.nowMs(), partitions);
     }
 
     private String keyFingerprint() {

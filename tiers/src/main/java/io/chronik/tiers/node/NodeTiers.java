@@ -10,6 +10,8 @@ import io.chronik.replication.RemotePart;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
+import io.chronik.tiers.backup.NodeBackup;
+import io.chronik.tiers.backup.StoredRoots;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.collect.NodeCollector;
 import io.chronik.tiers.copy.Copier;
@@ -25,6 +27,7 @@ import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -36,17 +39,18 @@ public final class NodeTiers implements TierPart {
     private final NodeCollector access;
     private final RemoteReads reads;
     private final Copier copier;
+    private final Optional<NodeBackup> backup;
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
         stores = openStores(settings, meter);
         Manifests manifests = new Manifests(stores);
-        // No release has written backup points yet, so any that exist are unreadable.
-        BackupRoots backups = _ -> stores.of("").list("backups/", "").thenAccept(points -> {
-            if (!points.entries().isEmpty()) throw new IllegalStateException("Cannot read the backup points.");
-        });
+        Optional<StoredRoots> roots = stores.own().map(StoredRoots::new);
+        BackupRoots backups = roots.isPresent() ? roots.get() : _ -> CompletableFuture.completedFuture(null);
         access = add(new NodeCollector(cluster, stores, backups));
         copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
+        backup = roots.map(own -> add(new NodeBackup(cluster, stores.of(""), access, copier, own)));
+        backup.ifPresent(part -> cluster.node().health().add(part::findings));
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
         cluster.node().health().add(() -> RestoreReports.findings(cluster));
         reads = add(new NodeReads(cluster, stores, manifests)).reads();
@@ -85,6 +89,11 @@ public final class NodeTiers implements TierPart {
 
     public Copier copier() {
         return copier;
+    }
+
+    /// Empty if the node has no store of its own.
+    public Optional<NodeBackup> backup() {
+        return backup;
     }
 
     public NodeCollector access() {

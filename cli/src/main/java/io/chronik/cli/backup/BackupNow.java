@@ -1,0 +1,70 @@
+package io.chronik.cli.backup;
+
+import io.chronik.admin.backup.BackupRequest;
+import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.WaitOptions;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `chronik backup now`.
+@Command(
+        name = "now",
+        description = {
+            "Copy everything that is committed now, and wait until the backup has it.",
+            "A partition with an open transaction is copied when that ends."
+        },
+        footer = {"", "Examples:", "  chronik backup now", "  chronik backup now --max-wait 600"})
+final class BackupNow implements Callable<Integer> {
+    @Option(
+            names = "--replace",
+            description = "Succeed the backup of another cluster in the same store, which then expires after"
+                    + " chronik.backup.retention.ms.")
+    private boolean replace;
+
+    @Mixin
+    private final WaitOptions waiting = new WaitOptions();
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Override
+    public Integer call() {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            BackupStatus started = start(client);
+            if (waiting.isWanted()) waiting.until("the backup", output, () -> progress(client, started.nowMs()));
+            BackupStatus status = describe(client);
+            output.show(status, out -> BackupText.print(status, out));
+        }
+        return 0;
+    }
+
+    /// Null once the backup has everything that was committed at `requestedMs`.
+    private @Nullable String progress(ExtensionClient client, long requestedMs) {
+        BackupStatus status = describe(client);
+        if (status.recoveryPointMs() >= requestedMs) return null;
+        // A new controller does not know the request, and the old one keeps it only for a while.
+        return BackupText.progress(status.running() ? status : start(client));
+    }
+
+    private static BackupStatus describe(ExtensionClient client) {
+        return client.send(BackupRequest.extension(), new BackupRequest.DescribeBackup());
+    }
+
+    private BackupStatus start(ExtensionClient client) {
+        return client.send(BackupRequest.extension(), new BackupRequest.StartBackup(replace));
+    }
+}

@@ -1,0 +1,55 @@
+package io.chronik.cli.backup;
+
+import io.chronik.admin.backup.BackupRequest;
+import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import io.chronik.tiers.backup.BackupViews;
+import io.chronik.tiers.store.NodeStores;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// `chronik backup status`.
+@Command(
+        name = "status",
+        description = {
+            "Show the recovery point: the time up to which a restore has everything.",
+            "Asks the cluster, or with --url reads the store. Exits with 1 if the backup has a problem or no recovery point."
+        },
+        footer = {"", "Examples:", "  chronik backup status", "  chronik backup status --url s3://acme-chronik/prod"})
+final class BackupStatusCommand implements Callable<Integer> {
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final BackupLocation location = new BackupLocation();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Override
+    public Integer call() {
+        BackupStatus status = location.isGiven() ? fromStore() : fromCluster();
+        output.show(status, out -> BackupText.print(status, out));
+        return status.problems().isEmpty() && status.recoveryPointMs() >= 0 ? 0 : 1;
+    }
+
+    private BackupStatus fromStore() {
+        try (NodeStores stores = location.open()) {
+            return BackupViews.ofStore(stores.of(""), System.currentTimeMillis());
+        }
+    }
+
+    private BackupStatus fromCluster() {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            return client.send(BackupRequest.extension(), new BackupRequest.DescribeBackup());
+        }
+    }
+}
