@@ -118,9 +118,8 @@ final class Planner {
                 return new Step.Change(retained);
             }
         }
-        Step step = isPending() ? whenDue(Step.Extent.APPEND) : new Step.Wait(NEVER);
-        boolean needsManifest = checksRetention && now.manifest().isEmpty();
-        return step instanceof Step.Wait && needsManifest ? new Step.Load() : step;
+        if (checksRetention && now.manifest().isEmpty()) return new Step.Load();
+        return isPending() ? whenDue(Step.Extent.APPEND) : new Step.Wait(NEVER);
     }
 
     /// The log in the mode that the topic's configs ask for. A copy stops being served only when the local log starts

@@ -1,0 +1,335 @@
+package io.chronik.tiers.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.chronik.log.TestLogs;
+import io.chronik.log.TestSettings;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.config.LogSettings.CompactionSettings;
+import io.chronik.log.config.LogSettings.TieringSettings;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.RemoteLog.Mode;
+import io.chronik.tiers.format.RemoteSegment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Copies that are only for a restore.
+class BackupCopyTest extends CopyingNode {
+    private static final long DELETE_RETENTION_MS = 200_000;
+    private static final long DUE_MS = BACKUP_MS / 2 + TICK_MS;
+
+    private void startCompacted(long slackBytes) {
+        sizes = new CopySettings.Sizes(1 << 20, 2 * BATCH_BYTES, 3, slackBytes);
+        log = TestSettings.compacted(PER_SEGMENT * BATCH_BYTES)
+                .withCompaction(new CompactionSettings(true, 0, Long.MAX_VALUE, 0, DELETE_RETENTION_MS));
+        startWithBackup();
+    }
+
+    private void put(String key, @Nullable String value) {
+        byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
+        write(
+                partition(),
+                MemoryRecords.withRecords(
+                        Compression.NONE, new SimpleRecord(nowMs(), key.getBytes(StandardCharsets.UTF_8), bytes)));
+    }
+
+    private void overwrite(int times) {
+        for (int i = 0; i < times; i++) put("hot", "new");
+    }
+
+    private void compact() {
+        Compaction compaction = partition().prepareCompaction().orElseThrow();
+        compaction.run();
+        partition().completeCompaction(compaction);
+    }
+
+    private List<String> localRecords() throws IOException {
+        return TestLogs.readAll(local(), local().startOffset());
+    }
+
+    @Test
+    void recordsAreCopiedAfterHalfTheInterval() {
+        // Given
+        startWithBackup();
+        long emptyMs = nowMs();
+        write(2 * PER_SEGMENT);
+        time.advance(BACKUP_MS / 2);
+        CopyStatus waiting = status();
+
+        // When
+        tick();
+
+        // Then
+        assertThat(waiting.completeMs()).isEqualTo(emptyMs);
+        assertThat(waiting.pendingSinceMs()).isEqualTo(emptyMs + TICK_MS);
+        assertThat(waiting.pendingBytes()).isEqualTo(2L * PER_SEGMENT * BATCH_BYTES);
+        assertThat(remote().mode()).isEqualTo(Mode.BACKUP);
+        assertThat(copied(remote())).isEqualTo(written(0, 2 * PER_SEGMENT));
+        assertThat(status().completeMs()).isEqualTo(nowMs());
+    }
+
+    @Test
+    void underLoadTheCopyIsCompleteAsFarAsItSaysAndWithinTheInterval() {
+        startWithBackup();
+        TreeMap<Long, Long> endOffsetsByTime = new TreeMap<>(Map.of(0L, 0L));
+
+        for (int i = 0; i < 200; i++) {
+            time.advance(300);
+            write(1);
+            endOffsetsByTime.put(nowMs(), local().endOffset());
+            store.hold(_ -> true);
+            time.advance(700);
+
+            long completeMs = status().completeMs();
+            assertThat(remote().endOffset())
+                    .isGreaterThanOrEqualTo(
+                            endOffsetsByTime.floorEntry(completeMs).getValue());
+            store.release();
+            time.settle();
+            assertThat(nowMs() - status().completeMs()).isLessThanOrEqualTo(DUE_MS);
+        }
+    }
+
+    @Test
+    void anOpenTransactionHoldsTheCompleteTimeBack() {
+        startWithBackup();
+        time.advance(5_000);
+        long beforeMs = nowMs();
+        writeInTransaction(7, 0);
+        write(1);
+
+        time.advance(3 * BACKUP_MS);
+
+        assertThat(status().completeMs()).isEqualTo(beforeMs);
+    }
+
+    @Test
+    void hurryingCopiesAtOnce() {
+        startWithBackup();
+        write(1);
+        tick();
+
+        copier().hurry(nowMs());
+        time.settle();
+
+        assertThat(remote().endOffset()).isEqualTo(1);
+        assertThat(status().completeMs()).isEqualTo(nowMs());
+    }
+
+    @Test
+    void theStartMovesOnlyTogetherWithTheRecordsThatWereWrittenBefore() {
+        // Given
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+        write(2);
+
+        // When
+        partition().deleteRecordsBefore(5);
+        time.advance(DUE_MS);
+
+        // Then
+        assertThat(history)
+                .extracting(RemoteLog::startOffset, RemoteLog::endOffset)
+                .containsExactly(tuple(0L, 6L), tuple(5L, 8L));
+    }
+
+    @Test
+    void deletedRecordsLeaveAnIdleCopy() {
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+
+        partition().deleteRecordsBefore(5);
+        tick();
+
+        assertThat(copied(remote())).isEqualTo(written(5, 6));
+    }
+
+    @Test
+    void theCopyOfAnotherLogIsReplacedAndNeverContinued() {
+        // Given
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+        RemoteLog own = remote();
+        store.objects().clear();
+        write(1);
+        mayWrite = false;
+        setRemote(withLastEpoch(own, 99));
+        tick();
+        long completeMs = status().completeMs();
+
+        // When
+        mayWrite = true;
+        tick();
+
+        // Then
+        assertThat(completeMs).isEqualTo(-1);
+        assertThat(copied(remote())).isEqualTo(written(0, 7));
+    }
+
+    @Test
+    void aBackupBecomesTheTieredCopy() {
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+        RemoteLog backup = remote();
+
+        configure(log.withTiering(new TieringSettings(true, -1, 0)));
+        tick();
+
+        assertThat(remote().mode()).isEqualTo(Mode.TIERED);
+        assertThat(remote().manifest()).isEqualTo(backup.manifest());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyThatDiffersFromTheLogIsNeverServed(boolean isCompacted) {
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+        mayWrite = false;
+        setRemote(isCompacted ? RemoteLogs.asCompacted(remote()) : withLastEpoch(remote(), 99));
+
+        configure(log.withTiering(new TieringSettings(true, -1, 0)));
+        tick();
+
+        assertThat(remote().mode()).isEqualTo(Mode.TIERED);
+        assertThat(remote().endOffset()).isZero();
+    }
+
+    @Test
+    void switchingBackupOffEmptiesTheCopy() {
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+
+        backupIntervalMs = -1;
+        restartCopier();
+        tick();
+
+        assertThat(remote().manifest()).isEmpty();
+        assertThat(copier().status()).isEmpty();
+    }
+
+    @Test
+    void aCopyThatIsBeingLoadedIsLeftAlone() {
+        startWithBackup();
+        write(6);
+        time.advance(DUE_MS);
+        setRemote(RemoteLogs.withMode(withLastEpoch(remote(), 99), Mode.LOADING));
+        RemoteLog loading = remote();
+
+        time.advance(BACKUP_MS);
+
+        assertThat(remote()).isEqualTo(loading);
+    }
+
+    @Test
+    void aBloatedCopyIsReplacedInOneCommit() throws IOException {
+        // Given
+        startCompacted(0);
+        put("cold", "old");
+        overwrite(10 * PER_SEGMENT);
+        time.advance(DUE_MS);
+        RemoteLog bloated = remote();
+
+        // When
+        compact();
+        time.advance(TASK_MS);
+
+        // Then
+        assertThat(history).containsExactly(bloated, remote());
+        assertThat(copied(remote())).isEqualTo(localRecords()).hasSizeLessThan(2 * PER_SEGMENT);
+        assertThat(remote().compacted()).isTrue();
+    }
+
+    @Test
+    void aKeyWhoseTombstoneWasNeverCopiedDoesNotStayInTheCopy() throws IOException {
+        // Given
+        startCompacted(1 << 20);
+        put("gone", "old");
+        time.advance(DUE_MS);
+        mayWrite = false;
+        put("gone", null);
+        overwrite(2 * PER_SEGMENT);
+        compact();
+        time.advance(DELETE_RETENTION_MS + TICK_MS);
+        overwrite(2 * PER_SEGMENT);
+        compact();
+
+        // When
+        mayWrite = true;
+        tick();
+
+        // Then
+        assertThat(copied(remote())).isEqualTo(localRecords()).allMatch(record -> record.endsWith("=new"));
+        assertThat(history).noneMatch(RemoteLog::isEmpty);
+    }
+
+    @Test
+    void aCompactedLogThatWasIdleIsAppendedTo() {
+        startCompacted(1 << 20);
+        overwrite(3 * PER_SEGMENT);
+        time.advance(DUE_MS);
+        compact();
+        RemoteSegment first = segments(remote()).getFirst();
+        time.advance(2 * DELETE_RETENTION_MS);
+
+        overwrite(1);
+        time.advance(DUE_MS);
+
+        assertThat(segments(remote())).startsWith(first);
+        assertThat(remote().endOffset()).isEqualTo(local().endOffset());
+    }
+
+    @Test
+    void aCompactionBetweenTheScanAndTheWriteFailsOnlyThatUpload() throws IOException {
+        // Given
+        startCompacted(1 << 20);
+        overwrite(3 * PER_SEGMENT);
+        store.hold(_ -> true);
+        time.advance(DUE_MS);
+        compact();
+
+        // When
+        store.release();
+        time.settle();
+        Optional<String> failure = status().failure();
+        time.advance(5_000);
+
+        // Then
+        assertThat(failure.orElseThrow()).contains("the log changed at offset 0");
+        assertThat(reportedFailures).isEmpty();
+        assertThat(copied(remote())).isEqualTo(localRecords());
+    }
+
+    private static RemoteLog withLastEpoch(RemoteLog log, int lastEpoch) {
+        return new RemoteLog(
+                log.version(),
+                log.mode(),
+                log.startOffset(),
+                log.endOffset(),
+                lastEpoch,
+                log.sizeBytes(),
+                log.newestMs(),
+                log.manifest(),
+                log.open(),
+                log.cut(),
+                log.compacted(),
+                log.copiedMs());
+    }
+}
