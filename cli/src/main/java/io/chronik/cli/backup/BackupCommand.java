@@ -1,6 +1,7 @@
 package io.chronik.cli.backup;
 
 import io.chronik.cli.client.CommandGroup;
+import io.chronik.cli.restore.ReportCommand;
 import picocli.CommandLine.Command;
 
 /// `chronik backup`.
@@ -16,6 +17,6 @@ import picocli.CommandLine.Command;
         })
 public final class BackupCommand extends CommandGroup {
     public BackupCommand() {
-        super(new BackupStatusCommand(), new BackupNow(), new BackupVerify());
+        super(new BackupStatusCommand(), new BackupNow(), new BackupVerify(), new ReportCommand());
     }
 }

@@ -1,0 +1,189 @@
+package io.chronik.cli.restore;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.cli.Chronik;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreOptions;
+import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.Node;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.feature.Features;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.BackupPoints;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import picocli.CommandLine;
+
+/// A node with all features in the test's process, and clients for it.
+final class LocalNode implements AutoCloseable {
+    record Result(int exitCode, String out, String err) {}
+
+    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
+    private final Deque<Runnable> clients = new ArrayDeque<>();
+    private final Node node;
+    private final String address;
+    final Admin admin;
+
+    LocalNode(Path directory, String... more) {
+        List<String> settings = new ArrayList<>(List.of(
+                "log.dirs=" + directory,
+                "listeners=PLAINTEXT://127.0.0.1:0",
+                "chronik.internal.listener=127.0.0.1:0",
+                "chronik.http.listener=off",
+                "chronik.backup.interval.ms=1000",
+                "log.retention.check.interval.ms=100",
+                "offsets.topic.num.partitions=2",
+                "transaction.state.log.num.partitions=1",
+                "share.coordinator.state.topic.num.partitions=1",
+                "group.initial.rebalance.delay.ms=0",
+                "group.share.min.heartbeat.interval.ms=50",
+                "group.share.heartbeat.interval.ms=50",
+                "group.share.assignment.interval.ms=0"));
+        settings.addAll(List.of(more));
+        node = Node.start(
+                new NodeConfigLoader(new KafkaConfigCatalog(), Features.discover()::checkSettings)
+                        .load(null, Map.of(), settings, StartFlags.NONE),
+                fatal::add);
+        address = "127.0.0.1:" + node.ports().get("PLAINTEXT");
+        admin = Admin.create(properties(Map.of()));
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(45))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .ignoreExceptions()
+                .untilAsserted(assertion);
+    }
+
+    ClusterImage image() {
+        return node.context().image();
+    }
+
+    List<String> findings() {
+        return node.context().node().health().findings();
+    }
+
+    Map<String, Object> properties(Map<String, Object> more) {
+        Map<String, Object> properties = new HashMap<>(
+                Map.of("bootstrap.servers", address, "retry.backoff.ms", 10, "enable.metrics.push", false));
+        properties.putAll(more);
+        return properties;
+    }
+
+    Result run(String... arguments) {
+        String[] all =
+                Stream.concat(Stream.of(arguments), Stream.of("-b", address)).toArray(String[]::new);
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine command =
+                Chronik.commandLine(all).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+        return new Result(command.execute(all), out.toString(), err.toString());
+    }
+
+    void createTopic(String name, Map<String, String> configs) {
+        AdminResults.await(admin.createTopics(List.of(new NewTopic(name, 1, (short) 1).configs(configs)))
+                .all());
+    }
+
+    /// Stays open until the node has stopped.
+    KafkaProducer<String, String> producer(Map<String, Object> more) {
+        Map<String, Object> properties = properties(more);
+        properties.put("linger.ms", 0);
+        var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+        clients.push(() -> producer.close(Duration.ZERO));
+        return producer;
+    }
+
+    /// Stays open until the node has stopped, so it never leaves its group.
+    KafkaConsumer<String, String> consumer(Map<String, Object> more) {
+        Map<String, Object> properties = properties(more);
+        properties.putAll(Map.of(
+                "auto.offset.reset",
+                "earliest",
+                "enable.auto.commit",
+                false,
+                "fetch.max.wait.ms",
+                10,
+                "isolation.level",
+                "read_committed"));
+        var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+        clients.push(() -> consumer.close(CloseOptions.timeout(Duration.ZERO)));
+        return consumer;
+    }
+
+    /// The committed values of the topic's only partition, as `offset=value`.
+    List<String> read(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        KafkaConsumer<String, String> consumer = consumer(Map.of());
+        consumer.assign(List.of(partition));
+        long endOffset = requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
+        List<String> values = new ArrayList<>();
+        long deadlineNs = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        while (consumer.position(partition) < endOffset && System.nanoTime() < deadlineNs) {
+            consumer.poll(Duration.ofMillis(20)).forEach(record -> values.add(record.offset() + "=" + record.value()));
+        }
+        return values;
+    }
+
+    /// Waits for a backup point with all that is stable now, and with the current log start offsets.
+    void awaitBackup(String url) {
+        Map<TopicIdPartition, PartitionView> views = new HashMap<>();
+        for (Partition partition : node.context().cluster().replicas().all())
+            views.put(partition.id(), partition.view());
+        try (ObjectStore store = ObjectStores.open(url, StoreOptions.DEFAULTS)) {
+            eventually(() -> {
+                BackupPoint point = new BackupPoints(store).newest(null);
+                assertThat(point.clusterId())
+                        .isEqualTo(node.context().cluster().metadata().clusterId());
+                assertThat(point.image().security().acls())
+                        .isEqualTo(image().security().acls());
+                views.forEach((id, view) -> {
+                    RemoteLog log = point.image().tiers().remoteLog(id.topicId(), id.partition());
+                    assertThat(log.endOffset()).as("%s", id).isGreaterThanOrEqualTo(view.lastStableOffset());
+                    assertThat(log.startOffset()).as("%s", id).isGreaterThanOrEqualTo(view.startOffset());
+                });
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        node.close();
+        while (!clients.isEmpty()) clients.pop().run();
+        assertThat(fatal).isEmpty();
+    }
+}

@@ -1,0 +1,156 @@
+package io.chronik.tiers.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.RemoteLog.OpenTransaction;
+import io.chronik.objectstore.MemoryStore;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.format.Location;
+import io.chronik.tiers.format.Manifest;
+import io.chronik.tiers.format.ManifestCodec;
+import io.chronik.tiers.format.ObjectKey;
+import io.chronik.tiers.format.SegmentBuilder;
+import io.chronik.tiers.restore.load.CopyReader;
+import io.chronik.tiers.restore.plan.TopicPlanner;
+import io.chronik.tiers.store.NodeStores;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Also covers [CopyReader]. Each batch has one record, whose timestamp is its offset.
+class TimeCutTest {
+    private final MemoryStore store = new MemoryStore();
+    private final CopyReader reader = new CopyReader(new NodeStores(Optional.of(store.url()), _ -> store));
+    /// By offset, the transactions that are open before it.
+    private final List<List<OpenTransaction>> openAt = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void endsBeforeTheFirstLaterBatchAndKnowsTheOpenTransactions(long seed) {
+        // Given
+        RemoteLog copy = copy(new Random(seed), 120, 10);
+
+        for (int timeMs = -1; timeMs < 119; timeMs++) {
+            // When
+            TopicPlanner.Cut cut = TimeCut.find(reader, copy, timeMs).orElseThrow();
+
+            // Then
+            assertThat(cut.endOffset()).isEqualTo(timeMs + 1L);
+            assertThat(cut.open()).containsExactlyInAnyOrderElementsOf(openAt.get(timeMs + 1));
+        }
+        assertThat(TimeCut.find(reader, copy, 119)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 900_000})
+    void readsSmallAndLargeSegmentsFromAnyOffset(int valueBytes) {
+        // Given
+        RemoteLog copy = copy(new Random(1), 24, valueBytes);
+
+        // When
+        List<Long> offsets = offsets(copy, 5);
+
+        // Then
+        assertThat(offsets)
+                .isSorted()
+                .doesNotHaveDuplicates()
+                .containsAll(LongStream.range(5, 24).boxed().toList());
+    }
+
+    @Test
+    void anyDamagedByteIsAnError() {
+        // Given
+        RemoteLog copy = copy(new Random(1), 6, 10);
+
+        for (byte[] object : store.objects().values()) {
+            for (int at = 0; at < object.length; at++) {
+                // When
+                object[at] ^= 1;
+
+                // Then
+                assertThatThrownBy(() -> offsets(copy, 0)).isInstanceOf(StoreFailure.class);
+                object[at] ^= 1;
+            }
+        }
+    }
+
+    private List<Long> offsets(RemoteLog copy, long fromOffset) {
+        List<Long> offsets = new ArrayList<>();
+        reader.read(reader.segments(copy, fromOffset), fromOffset, (batches, _) -> {
+            MemoryRecords.readableRecords(batches).batches().forEach(batch -> offsets.add(batch.baseOffset()));
+            return true;
+        });
+        return offsets;
+    }
+
+    private RemoteLog copy(Random random, int count, int valueBytes) {
+        Map<Long, OpenTransaction> open = new LinkedHashMap<>();
+        Manifest manifest = Manifest.EMPTY;
+        for (int offset = 0; offset < count; ) {
+            SegmentBuilder builder = new SegmentBuilder(offset, List.copyOf(open.values()), 200);
+            ByteArrayOutputStream object = new ByteArrayOutputStream();
+            for (int end = Math.min(count, offset + 12); offset < end; offset++) {
+                openAt.add(List.copyOf(open.values()));
+                ByteBuffer batch = batch(random, open, offset, valueBytes);
+                BatchHeader.assign(batch, offset, 0);
+                object.writeBytes(Utils.toArray(batch));
+                builder.add(batch);
+            }
+            SegmentBuilder.Built built =
+                    builder.build(new Location(store.url(), ObjectKey.directory(new Uuid(7, 7), 0)), 0, 1, offset, 0);
+            object.writeBytes(built.indexBytes());
+            store.objects().put(built.segment().key(), object.toByteArray());
+            manifest = manifest.append(built.segment(), built.epochs());
+        }
+        store.objects().put("a.manifest", ManifestCodec.encode(manifest, store.url()));
+        return new RemoteLog(
+                1,
+                RemoteLog.Mode.BACKUP,
+                0,
+                count,
+                0,
+                1,
+                count,
+                Optional.of(new ObjectAddress("", "a.manifest")),
+                List.copyOf(open.values()),
+                false,
+                false,
+                0);
+    }
+
+    private static ByteBuffer batch(Random random, Map<Long, OpenTransaction> open, long offset, int valueBytes) {
+        long producerId = random.nextInt(4);
+        SimpleRecord record = new SimpleRecord(offset, new byte[valueBytes]);
+        if (producerId == 0)
+            return MemoryRecords.withRecords(Compression.NONE, record).buffer();
+        OpenTransaction transaction = open.get(producerId);
+        if (transaction != null && random.nextInt(4) == 0) {
+            open.remove(producerId);
+            boolean aborts = random.nextBoolean();
+            return new EndMarker(producerId, (short) 0, 0, aborts)
+                    .batch(aborts ? new EndMarker.Began(transaction.firstOffset(), 0) : null, offset);
+        }
+        open.putIfAbsent(producerId, new OpenTransaction(producerId, (short) 0, offset));
+        return MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, (short) 0, 0, record)
+                .buffer();
+    }
+}
