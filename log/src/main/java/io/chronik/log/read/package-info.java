@@ -5,8 +5,8 @@
 /// which is in the log's tail in memory ([TailSlice]) or is a range of a file that can be sent with sendfile.
 /// [TimeLookup] finds offsets by timestamp.
 ///
-/// A read returns a sealed [ReadResult]. A read of data that is not on the local disk belongs there as a further
-/// case that completes later, returned by `LogState.tryRead` for offsets below the first local segment (ADR 0070).
+/// A read returns a sealed [ReadResult]. Only a view that includes the object store returns its pending case, or throws
+/// [NotLoaded] (ADR 0102).
 @NullMarked
 package io.chronik.log.read;
 

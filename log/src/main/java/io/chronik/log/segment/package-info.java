@@ -5,8 +5,8 @@
 /// header to header for reads, and [BatchScanner] reads and verifies whole batches for recovery and compaction.
 /// [LogFiles] is the handle through which the higher packages reach one log's files.
 ///
-/// [SegmentInfo] is the part of a segment that needs no local file. A segment in an object store should implement
-/// that interface and not extend [Segment] (ADR 0070).
+/// [SegmentInfo] is the part of a segment that needs no local file. A segment in an object store implements
+/// that interface and does not extend [Segment] (ADR 0070).
 @NullMarked
 package io.chronik.log.segment;
 
