@@ -9,7 +9,7 @@ import java.util.List;
 /// @param pointMs when the newest backup point was written
 /// @param intervalMs how old the recovery point may be, or -1 if the status comes from the store
 /// @param secrets `encrypted`, `omitted` (the cluster has no key), or `none`
-/// @param oldest the few partitions whose copy is the oldest, if they are behind the others
+/// @param oldest the few partitions whose copy is the oldest, if there are `problems`
 /// @param running whether the controller is working on a [BackupRequest.StartBackup]
 public record BackupStatus(
         String url,

@@ -95,7 +95,9 @@ final class BackupTask {
         List<NodeProgress> nodes = cluster.progress(hurry != null && !hurry.equals(announced));
         announced = hurry;
         nodeProblems = disagreements(nodes);
-        if (!cluster.mayWrite()) throw new NoWriteAccess();
+        if (!cluster.mayWrite())
+            throw new Postponed(
+                    "the controller cannot reach the store, or the cluster does not own it; see chronik storage status");
         PointWriter points = writer();
         long timeMs = clock.nowMs();
         BackupPoint point = points.draft(cluster.image(), timeMs, nodes);
@@ -106,7 +108,7 @@ final class BackupTask {
         publish(points);
         points.deleteExpired(clock.retentionNowMs());
         publish(points);
-        if (failure != null && !(failure instanceof NoWriteAccess)) LOG.atInfo().log("backup points are written again");
+        if (failure != null && !(failure instanceof Postponed)) LOG.atInfo().log("backup points are written again");
         failure = null;
         return isDone;
     }
@@ -134,7 +136,7 @@ final class BackupTask {
     private void onFailure(RuntimeException e) {
         RuntimeException before = failure;
         failure = e;
-        if (e instanceof NoWriteAccess || (before != null && before.getClass() == e.getClass())) return;
+        if (e instanceof Postponed || (before != null && before.getClass() == e.getClass())) return;
         boolean isExpected = e instanceof BackupFailure || e instanceof StoreFailure || e instanceof ApiException;
         LOG.atWarn()
                 .setCause(isExpected ? null : e)
@@ -186,19 +188,10 @@ final class BackupTask {
             problems.add(BackupViews.late(now, nowMs, settings.intervalMs()));
         }
         RuntimeException failed = failure;
-        if (failed != null && !(isStarting && failed instanceof NoWriteAccess)) {
+        if (failed != null && !(isStarting && failed instanceof Postponed)) {
             problems.add("no backup point can be written: " + failed.getMessage());
         }
         if (now.secrets().equals("omitted")) problems.add(BackupViews.withoutSecrets());
         return BackupViews.status(store.url(), now, nowMs, settings.intervalMs(), running, problems);
-    }
-
-    /// Normal for a moment after a start. The store's owner check reports the cause.
-    private static final class NoWriteAccess extends BackupFailure {
-        private static final long serialVersionUID = 1L;
-
-        NoWriteAccess() {
-            super("the controller cannot reach the store, or the cluster does not own it; see chronik storage status");
-        }
     }
 }

@@ -89,7 +89,7 @@ public final class BackupViews {
                 stored.partitions,
                 stored.sizeBytes,
                 stored.secrets,
-                stored.oldest,
+                problems.isEmpty() ? List.of() : stored.oldest,
                 running,
                 problems);
     }

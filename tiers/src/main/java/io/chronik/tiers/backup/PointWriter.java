@@ -82,8 +82,7 @@ final class PointWriter {
     ///
     /// @param replace whether the point may succeed those of a cluster that this one was not restored from
     void commit(BackupPoint point, boolean replace) {
-        if (point.image().tiers().restores().isUnfinished())
-            throw new BackupFailure("the cluster is still being restored");
+        if (point.image().tiers().restores().isUnfinished()) throw new Postponed("the cluster is still being restored");
         Optional<BackupKey> key = settings.key();
         String fingerprint = key.map(BackupKey::fingerprint).orElse("");
         listed = store.list();
@@ -146,7 +145,7 @@ final class PointWriter {
                 .flatMap(logs -> logs.values().stream())
                 .anyMatch(log -> log.mode() == RemoteLog.Mode.LOADING);
         if (isLoading || point.recoveryPointMs() == BackupPoint.NEVER) {
-            throw new BackupFailure("the backup of the previous cluster stays the newest until this cluster has"
+            throw new Postponed("the backup of the previous cluster stays the newest until this cluster has"
                     + " restored and copied all of its partitions");
         }
     }
