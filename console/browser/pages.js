@@ -7,7 +7,7 @@ import axe from "axe-core";
 import { testLinkPages } from "./link-pages.js";
 import { testQueuePages } from "./queue-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
-import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
+import { background, chronik, directory, openPage, startCluster, startProxy } from "./stage.js";
 import { testStreamsPages } from "./streams-pages.js";
 
 // Long timeouts, because a node may have to wait for a processor while the browser runs.
@@ -20,6 +20,8 @@ const SETTINGS = [
   "broker.session.timeout.ms=9000",
   "controller.quorum.fetch.timeout.ms=4000",
   "chronik.sentinel.enable=false",
+  `chronik.storage.url=file://${directory}/store`,
+  "chronik.storage.upload.interval.ms=500",
 ];
 const MARKUP = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 
@@ -299,6 +301,26 @@ test("clients are listed with their topics, and their ids stay text", async () =
   await look("client");
 });
 
+test("a tiered topic shows what it has in the store, and a problem with the store stays text", async () => {
+  const configs = { "remote.storage.enable": "true" };
+  await ask("POST", "topics", { topic: "tiered", partitions: 2, configs });
+  await ask("POST", "topics/tiered/records", { value: "v".repeat(5000) });
+  await open("storage");
+  await see(/^5[.\d]* kB$/, cells("Remote size"));
+  await see("The cluster is not backed up");
+  await look("storage");
+  await page.getByRole("link", { name: "tiered" }).click();
+  await see(/^1$/, cells("Remote end offset"));
+  await look("topic-storage");
+  await page.route("**/v1/storage", async (route) => {
+    const status = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...status, problems: [MARKUP] } });
+  });
+  await open("storage");
+  await see(MARKUP);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
 test("nodes are drained, and transactions aborted", async () => {
   await open("nodes");
   await button("Drain node 3").click();
@@ -372,6 +394,7 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
     ["GET", "groups/demo-billing"],
     ["PUT", "security/users/admin"],
     ["GET", "topics/demo-orders/size"],
+    ["GET", "storage"],
     ["GET", "subjects/place/versions/1"],
     ["DELETE", "subjects/visits-value"],
   ])

@@ -34,6 +34,7 @@ EVERYTHING = {
     "nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": []},
     "tolerations": [{"key": "kafka", "operator": "Exists"}],
     "priorityClassName": "high",
+    "serviceAccountName": "bucket-writer",
     "extraEnv": [{"name": "CHRONIK_LOG_FORMAT", "value": "json"}],
     "extraVolumes": [{"name": "more", "emptyDir": {}}],
     "extraVolumeMounts": [{"name": "more", "mountPath": "/more"}],
@@ -105,6 +106,16 @@ class ChartTest(unittest.TestCase):
         self.assertIn("log.retention.ms=604800000", lines)
         self.assertIn("delete.topic.enable=false", lines)
         self.assertIn(r"super.users=User:admin;User:CN=a\\,b\nx=y", lines)
+
+    def test_the_documented_values_for_an_object_store_reach_the_pod(self) -> None:
+        page = (CHART.parents[2] / "docs/kubernetes.md").read_text()
+        section = page.split("## Use an object store")[1].split("\n## ")[0]
+        objects = render(yaml.safe_load("".join(re.findall("```yaml\n(.*?)```", section, re.DOTALL))))
+        kubernetes_validate.validate(objects["StatefulSet/chronik"], NEWEST_KUBERNETES, strict=True)
+        pod = pod_of(objects)["spec"]
+        self.assertEqual("chronik-bucket", pod["serviceAccountName"])
+        self.assertIn("AWS_SECRET_ACCESS_KEY", [each["name"] for each in pod["containers"][0]["env"]])
+        self.assertIn("chronik.backup.enable=true", objects["ConfigMap/chronik"]["data"]["server.properties"])
 
     def test_three_pods_bootstrap_and_the_fourth_joins(self) -> None:
         objects = render(EVERYTHING)

@@ -104,6 +104,8 @@ securityContext:
   capabilities:
     drop: [ALL]
 
+# An existing service account, such as one that is bound to a cloud role with access to `chronik.storage.url`.
+serviceAccountName: ""
 fullnameOverride: ""
 clusterDomain: cluster.local
 podAnnotations: {}

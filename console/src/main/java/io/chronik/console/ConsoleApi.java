@@ -9,6 +9,7 @@ import io.chronik.console.api.RedriveRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
+import io.chronik.console.api.StorageRoutes;
 import io.chronik.console.api.StreamsRoutes;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
@@ -40,6 +41,7 @@ final class ConsoleApi {
                         new BalancingRoutes(clients).routes(),
                         new TopicRoutes(clients).routes(),
                         new TrashRoutes(clients).routes(),
+                        new StorageRoutes(clients).routes(),
                         new RecordRoutes(
                                         clients,
                                         router.buffers(),

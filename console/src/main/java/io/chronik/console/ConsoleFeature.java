@@ -24,6 +24,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/balancing",
             "/v1/topics",
             "/v1/trash",
+            "/v1/storage",
             "/v1/groups",
             "/v1/share-groups",
             "/v1/clients",

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -63,6 +64,17 @@ class ChronikExtensionTest {
                             "g", Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(1)))
                     .all());
             KAFKA.refuse(1, "INVALID_RECORD");
+        }
+    }
+
+    @Test
+    void aTieredTopicIsRejectedWithTheReason() {
+        var tiered = new NewTopic("tiered", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
+
+        try (var admin = Clients.admin(node)) {
+            assertThatThrownBy(() ->
+                            Clients.get(admin.createTopics(List.of(tiered)).all()))
+                    .hasStackTraceContaining("needs an object store, and this cluster has none");
         }
     }
 

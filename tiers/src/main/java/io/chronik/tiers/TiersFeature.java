@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.OwnerRequest;
+import io.chronik.admin.storage.StorageStatusRequest;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
@@ -30,6 +31,8 @@ import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
 import io.chronik.tiers.restore.load.PartitionLoader;
+import io.chronik.tiers.status.NodeStorageStatus;
+import io.chronik.tiers.status.StorageStatusService;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
 import java.util.List;
@@ -98,7 +101,24 @@ public final class TiersFeature implements Feature, RemoteStorage {
                             NodeBackup.PEER_TAG,
                             request -> Thread.startVirtualThread(request.guarded(
                                     () -> tiers().backup().orElseThrow().handle(request))));
+        installStatus(cluster);
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
+    }
+
+    private void installStatus(ClusterContext cluster) {
+        Extensions.serve(
+                cluster, StorageStatusRequest.TAG, () -> new StorageStatusService(cluster, () -> status(cluster)));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        StorageStatusService.PEER_TAG,
+                        request -> request.offLoop(
+                                request.guarded(() -> StorageStatusService.respondToPeer(request, status(cluster)))));
+        cluster.node().metrics().register(families -> status(cluster).collect(families));
+        cluster.node().health().add(() -> status(cluster).findings());
+    }
+
+    private NodeStorageStatus status(ClusterContext cluster) {
+        return new NodeStorageStatus(cluster, requireNonNull(tiers).ifBuilt().map(NodeTiers::parts));
     }
 
     private synchronized void onImage(ImageDelta delta, boolean hasStore) {

@@ -2,6 +2,7 @@ package io.chronik.admin.cluster;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.link.MirrorOf;
+import io.chronik.admin.storage.StorageStatus.TopicStorage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /// One topic, with its settings and partitions.
 public record TopicDetails(
-        Summary summary, List<Setting> configs, List<Partition> partitions, Optional<MirrorOf> mirror) {
+        Summary summary,
+        List<Setting> configs,
+        List<Partition> partitions,
+        Optional<MirrorOf> mirror,
+        Optional<TopicStorage> storage) {
     /// `replicas` is the replication factor of partition 0.
     public record Summary(String name, String id, boolean internal, int partitions, int replicas) {}
 
@@ -44,7 +49,12 @@ public record TopicDetails(
                 summary(topic),
                 settings(admin, topic.name()),
                 partitions(admin, topic),
-                Optional.ofNullable(mirrors.get(topic.name())));
+                Optional.ofNullable(mirrors.get(topic.name())),
+                Optional.empty());
+    }
+
+    public TopicDetails withStorage(Optional<TopicStorage> tiers) {
+        return new TopicDetails(summary, configs, partitions, mirror, tiers);
     }
 
     public static Summary summary(TopicDescription topic) {

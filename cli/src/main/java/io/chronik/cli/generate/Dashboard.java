@@ -50,6 +50,12 @@ final class Dashboard {
                     "Queue outcomes",
                     "cps",
                     "sum by (group, outcome) (rate(chronik_share_outcomes_total{}[$__rate_interval]))"),
+            new Query("Size in the object store", "bytes", "sum by (topic) (chronik_storage_remote_bytes{})"),
+            new Query("Upload lag", "s", "max by (topic) (chronik_storage_upload_lag_seconds{})"),
+            new Query(
+                    "Requests to the object store",
+                    "reqps",
+                    "sum by (operation) (rate(chronik_storage_requests_total{}[$__rate_interval]))"),
             new Query("Link lag in records", "short", "sum by (link) (chronik_link_lag_records{})"),
             new Query("Link lag in time", "s", "max by (link) (chronik_link_lag_seconds{})"),
             new Query(

@@ -7,9 +7,15 @@ import picocli.CommandLine.Command;
 @Command(
         name = "storage",
         description = "Inspect and manage the object store for tiered storage and backup.",
-        footer = {"", "Examples:", "  chronik storage check --config server.properties", "  chronik storage pins"})
+        footer = {
+            "",
+            "Examples:",
+            "  chronik storage status",
+            "  chronik storage check --config server.properties",
+            "  chronik storage pins"
+        })
 public final class StorageCommand extends CommandGroup {
     public StorageCommand() {
-        super(new StorageCheck(), new StorageClaimCommand(), new StoragePinsCommand());
+        super(new StorageStatusCommand(), new StorageCheck(), new StorageClaimCommand(), new StoragePinsCommand());
     }
 }

@@ -68,7 +68,7 @@ final class TopicDescribe extends ClientCommand {
         for (String topic : topics) {
             try {
                 TopicDescription description = AdminResults.await(AdminResults.resultFor(topic, responses));
-                found.add(TopicDetails.of(admin, description, mirrors));
+                found.add(TierLookup.withStorage(TopicDetails.of(admin, description, mirrors), connection, output));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;

@@ -2,6 +2,7 @@ package io.chronik.cli.topic;
 
 import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.cli.output.Table;
+import io.chronik.cli.storage.StorageTables;
 import java.io.PrintWriter;
 
 /// The text output of `chronik topic describe`.
@@ -40,6 +41,11 @@ final class TopicText {
                             p.highWatermark()));
             table.print(out);
             out.println();
+            topic.storage().ifPresent(storage -> {
+                heading(out, "TIERS");
+                StorageTables.partitions(storage).print(out);
+                out.println();
+            });
         }
     }
 

@@ -5,6 +5,7 @@ import { Facts, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
 import { tags, useRef } from "../view.js";
 import { FORMATS, SubjectLink } from "./schema-links.js";
+import { RemoteSize } from "./storage-parts.js";
 import { isProtected, PROTECTION } from "./topic-delete.js";
 
 const { a, div, span } = tags;
@@ -62,7 +63,7 @@ const Protection = (name, settings) =>
 
 const recordsIn = (partitions) => partitions.reduce((sum, each) => sum + (each.highWatermark - each.logStartOffset), 0);
 
-export const TopicFacts = ({ name, topic, size, schemas, session }) =>
+export const TopicFacts = ({ name, topic, size, storage, schemas, session }) =>
   div(
     { class: "card" },
     Facts({
@@ -70,6 +71,7 @@ export const TopicFacts = ({ name, topic, size, schemas, session }) =>
         recordsIn(topic.partitions.filter((each) => each.highWatermark !== null && each.logStartOffset !== null)),
       ),
       "Size on disk": Size(size),
+      ...(storage && { "In the object store": RemoteSize(storage) }),
       Partitions: count(topic.summary.partitions),
       Replicas: topic.summary.replicas,
       "Deletion protection": schemas.settings ? Protection(name, schemas.settings) : "–",

@@ -10,6 +10,7 @@ import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
 import { GroupTables } from "./queue-parts.js";
 import { Settings } from "./settings.js";
+import { PartitionTiers, useTopicStorage } from "./storage-parts.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
 
@@ -29,7 +30,7 @@ const MorePartitions = view(({ name, now }) => {
   );
 });
 
-const Partitions = ({ name, query, session, size, topic: { partitions, may } }) =>
+const Partitions = ({ name, query, session, size, storage, topic: { partitions, may } }) =>
   Stack(
     Table("Partitions", pageOf(partitions, query), [
       ["Partition", ({ partition }) => a({ href: href(["topics", name], { partition }) }, partition)],
@@ -44,6 +45,7 @@ const Partitions = ({ name, query, session, size, topic: { partitions, may } }) 
       counted("High watermark", "highWatermark"),
       size && ["Size", ({ partition }) => bytes(size.partitionBytes[partition]), "number"],
     ]),
+    storage && PartitionTiers(pageOf(storage.partitions, query)),
     Pager(partitions.length, query),
     Row(Opener("Add partitions", "grow", null, needs(session, "ALTER", may))),
     Command(chronik("topic describe", name)),
@@ -90,6 +92,7 @@ const TABS = new Map([
 export const Topic = view(({ name, tab, query, session }) => {
   const loaded = useData(pathOf("topic", name));
   const size = useData(loaded.data && pathOf("topic", name, "/size"));
+  const storage = useTopicStorage(name, loaded.data);
   const schemas = useTopicSchemas(name, loaded.data);
   const may = loaded.data?.may;
   const protection = isProtected(schemas.settings) && { disabled: true, title: `Protected by ${PROTECTION}` };
@@ -106,13 +109,13 @@ export const Topic = view(({ name, tab, query, session }) => {
       ],
     ),
     MirrorNotice(mirror),
-    loaded.data && TopicFacts({ name, topic: loaded.data, size, schemas, session }),
+    loaded.data && TopicFacts({ name, topic: loaded.data, size, storage, schemas, session }),
     Tabs(
       "Topic",
       [...TABS].map(([each, [title]]) => [title, address(each)]),
       address(tab),
     ),
-    Loaded(loaded, (topic) => content({ name, query, session, topic, size: size.data })),
+    Loaded(loaded, (topic) => content({ name, query, session, topic, size: size.data, storage })),
     query.do === "produce" &&
       loaded.data &&
       Produce({ name, at: query.on, raw: query.raw, subjects: schemas.subjects }),

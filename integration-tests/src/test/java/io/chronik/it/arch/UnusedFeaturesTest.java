@@ -21,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry)"
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore)"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
-                    + "|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
+                    + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
     void theirImplementationIsLoadedByTheFirstRequest(@TempDir Path directory) throws Exception {
@@ -56,6 +56,8 @@ class UnusedFeaturesTest {
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",
                             "io.chronik.telemetry.TelemetryFeature",
+                            "io.chronik.tiers.TiersFeature",
+                            "io.chronik.tiers.store.StoreSettings",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
@@ -78,6 +80,9 @@ class UnusedFeaturesTest {
                             "io.chronik.registry.store.RegistryView",
                             "io.chronik.registry.validation.ValidationThreads",
                             "io.chronik.telemetry.NodeTelemetry",
+                            "io.chronik.tiers.node.NodeTiers",
+                            "io.chronik.tiers.store.Stores",
+                            "io.chronik.tiers.store.TierPart",
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");

@@ -86,7 +86,7 @@ class ConsoleRoutesTest {
                         .matcher(chronik("generate grafana-dashboard"))
                         .results()
                         .map(name -> name.group())
-                        .filter(name -> !name.matches("chronik_(link|share)_.*"))) // This node has neither.
+                        .filter(name -> !name.matches("chronik_(link|share|storage)_.*"))) // This node has none.
                 .hasSizeGreaterThan(10)
                 .allMatch(metrics()::contains);
 

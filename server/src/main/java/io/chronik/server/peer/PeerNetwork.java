@@ -51,6 +51,8 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_READS,
         /// Requests of the node as a client to group coordinators.
         CLIENT_GROUPS,
+        /// Asks a leader how much of its logs is uploaded.
+        STORAGE_STATUS,
         /// Asks which clients a node has seen.
         CLIENT_LIST,
         /// Asks whether a leader is alive, before a Metadata response names it.

@@ -20,6 +20,7 @@ import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.RestoreReports;
 import io.chronik.tiers.restore.load.PartitionLoader;
+import io.chronik.tiers.status.StorageParts;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.TopicIdPartition;
 public final class NodeTiers implements TierPart {
     private final List<TierPart> parts = new ArrayList<>();
     private final StoreMeter meter = new StoreMeter();
+    private final Optional<String> url;
     private final NodeStores stores;
     private final NodeCollector access;
     private final RemoteReads reads;
@@ -43,6 +45,7 @@ public final class NodeTiers implements TierPart {
 
     public NodeTiers(ClusterContext cluster) {
         NodeSettings settings = cluster.node().config().settings();
+        url = StoreSettings.url(settings);
         stores = openStores(settings, meter);
         Manifests manifests = new Manifests(stores);
         Optional<StoredRoots> roots = stores.own().map(StoredRoots::new);
@@ -81,6 +84,10 @@ public final class NodeTiers implements TierPart {
 
     public Stores stores() {
         return stores;
+    }
+
+    public StorageParts parts() {
+        return new StorageParts(url, meter, copier, reads, access, () -> backup.flatMap(NodeBackup::status));
     }
 
     public RemoteReads reads() {
