@@ -27,6 +27,7 @@ import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.copy.CopyCommit;
 import io.chronik.tiers.node.NodeTiers;
+import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
@@ -59,6 +60,8 @@ public final class TiersFeature implements Feature, RemoteStorage {
     @Override
     public void checkSettings(NodeSettings settings, List<String> problems) {
         StoreSettings.check(settings, problems);
+        if (settings.isSet(NodeReads.CACHE_BYTES))
+            NodeReads.check(settings, Runtime.getRuntime().maxMemory(), problems);
         if (settings.isSet(BackupSettings.ENABLE) || settings.isSet(BackupSettings.KEY_FILE))
             BackupSettings.check(settings, problems);
         if (restores(settings) || settings.set().containsKey(RestoreSettings.TIME))

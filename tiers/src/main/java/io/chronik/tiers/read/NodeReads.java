@@ -3,14 +3,18 @@ package io.chronik.tiers.read;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.server.config.DynamicLong;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /// The [RemoteReads] of a running node, with its settings.
 public final class NodeReads implements TierPart {
+    public static final String CACHE_BYTES = "chronik.storage.cache.bytes";
+
     private final LongSupplier configuredRate;
     private final RemoteReads reads;
     private volatile long maxBytesPerSecond = Long.MAX_VALUE;
@@ -21,7 +25,7 @@ public final class NodeReads implements TierPart {
         configuredRate =
                 new DynamicLong("remote.log.manager.fetch.max.bytes.per.second", cluster.metadata()::image, config);
         long cacheBytes = config.settings()
-                .text("chronik.storage.cache.bytes")
+                .text(CACHE_BYTES)
                 .map(text -> Long.parseLong(text.strip()))
                 .orElseGet(() ->
                         ReadSettings.defaultCacheBytes(Runtime.getRuntime().maxMemory()));
@@ -31,6 +35,13 @@ public final class NodeReads implements TierPart {
                 ReadSettings.of(cacheBytes, () -> maxBytesPerSecond),
                 cluster.node().lanes().lane("remote read timers"),
                 Thread::startVirtualThread);
+    }
+
+    /// Adds a problem if the cache, which must be set, leaves too little of the heap.
+    public static void check(NodeSettings settings, long heapBytes, List<String> problems) {
+        if (settings.longNumber(CACHE_BYTES) <= heapBytes / 2) return;
+        problems.add(CACHE_BYTES + " is more than half of the heap of " + heapBytes
+                + " bytes. Lower it, or give the node a larger heap (CHRONIK_HEAP_OPTS=-Xmx...)");
     }
 
     public RemoteReads reads() {

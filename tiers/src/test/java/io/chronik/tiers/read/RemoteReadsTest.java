@@ -12,10 +12,14 @@ import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.tiers.format.RemoteSegment;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -217,6 +221,17 @@ class RemoteReadsTest {
 
         bench.round(0);
         assertThat(bench.store.calls()).isEmpty();
+    }
+
+    @Test
+    void aCacheOfMoreThanHalfTheHeapIsRejected() {
+        var settings = new NodeSettings(new KafkaConfigCatalog(), Map.of(NodeReads.CACHE_BYTES, "2000000"));
+        List<String> problems = new ArrayList<>();
+
+        NodeReads.check(settings, 4_000_000, problems);
+        NodeReads.check(settings, 3_000_000, problems);
+
+        assertThat(problems).singleElement().asString().contains(NodeReads.CACHE_BYTES, "heap of 3000000");
     }
 
     @Test
