@@ -29,6 +29,7 @@ final class BackupTask {
     private static final int ROUNDS_PER_INTERVAL = 4;
 
     private static final long RETRY_MS = 2_000;
+    private static final long STARTUP_MS = 10_000;
     private static final long HURRY_POLL_MS = 100;
     /// A client that is still waiting then asks again.
     private static final long MAX_HURRY_MS = 30_000;
@@ -188,7 +189,7 @@ final class BackupTask {
             problems.add(BackupViews.late(now, nowMs, settings.intervalMs()));
         }
         RuntimeException failed = failure;
-        if (failed != null && !(isStarting && failed instanceof Postponed)) {
+        if (failed != null && !(failed instanceof Postponed && nowMs - startMs < STARTUP_MS)) {
             problems.add("no backup point can be written: " + failed.getMessage());
         }
         if (now.secrets().equals("omitted")) problems.add(BackupViews.withoutSecrets());

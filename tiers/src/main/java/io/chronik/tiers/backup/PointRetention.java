@@ -15,18 +15,20 @@ final class PointRetention {
 
     private PointRetention() {}
 
-    /// Keeps the newest two, and for `retentionMs` the last of each hour. Each cluster has its own hours, so the last
-    /// point of a cluster outlives the first of its successor.
+    /// Keeps the newest two, the newest complete one, and for `retentionMs` the last of each hour. Each cluster has its
+    /// own hours, so the last point of a cluster outlives the first of its successor.
     ///
     /// @param points oldest first
     static List<PointId> expired(List<PointId> points, long nowMs, long retentionMs) {
         List<PointId> expired = new ArrayList<>();
         Set<Hour> hours = new HashSet<>();
         int newer = 0;
+        boolean hasComplete = false;
         for (PointId point : points.reversed()) {
             boolean isLastOfHour = hours.add(new Hour(point.writer(), point.timeMs() / HOUR_MS));
             boolean isKept = newer++ < ALWAYS_KEPT || (isLastOfHour && nowMs - point.timeMs() < retentionMs);
-            if (!isKept) expired.add(point);
+            if (!isKept && (hasComplete || !point.complete())) expired.add(point);
+            hasComplete |= point.complete();
         }
         return expired.reversed();
     }

@@ -87,7 +87,7 @@ final class PointWriter {
         String fingerprint = key.map(BackupKey::fingerprint).orElse("");
         listed = store.list();
         if (isRenewable(point, fingerprint)) {
-            store.renew(listed.getLast(), point.recoveryPointMs());
+            if (point.id().complete()) store.renew(listed.getLast(), point.recoveryPointMs());
         } else {
             if (!listed.isEmpty()) checkSuccession(listed.getLast(), point, replace);
             beforeWrite.accept(point.image());
@@ -104,6 +104,7 @@ final class PointWriter {
         return newest != null
                 && !listed.isEmpty()
                 && new Written(listed.getLast(), fingerprint).equals(written)
+                && listed.getLast().complete() == point.id().complete()
                 && restoresTheSame(newest.image(), point.image());
     }
 

@@ -17,6 +17,7 @@ import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,6 +184,26 @@ class BackupTaskTest {
                 .singleElement()
                 .asString()
                 .contains("1 partition has never");
+    }
+
+    @Test
+    void theLastCompletePointIsKeptUntilThereIsAnother() {
+        // Given
+        Controller controller = running();
+        PointId complete = points.list().getLast();
+        controller.stalledAt.put(1, BackupPoint.NEVER);
+
+        // When
+        for (int round = 1; round < 5; round++) {
+            controller.image = copied(controller.image, 1, round);
+            controller.runAfter(48 * HOUR_MS);
+        }
+
+        // Then
+        assertThat(points.list()).hasSize(3).startsWith(complete);
+        controller.stalledAt.clear();
+        controller.runAfter(1_000);
+        assertThat(points.list()).extracting(PointId::complete).containsExactly(false, true);
     }
 
     @Test

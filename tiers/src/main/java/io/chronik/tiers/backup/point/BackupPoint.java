@@ -41,7 +41,7 @@ public record BackupPoint(
     }
 
     public PointId id() {
-        return new PointId(generation, image.appliedIndex(), timeMs, clusterId.hashCode());
+        return new PointId(generation, image.appliedIndex(), timeMs, clusterId.hashCode(), recoveryPointMs() != NEVER);
     }
 
     public long completeMs(Uuid topicId, int partition) {

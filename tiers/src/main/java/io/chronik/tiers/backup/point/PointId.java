@@ -12,17 +12,29 @@ import java.util.regex.Pattern;
 /// @param generation of the claim on the store, which also grows when another cluster takes the store over
 /// @param index of the metadata log
 /// @param writer a hash of the cluster id
-public record PointId(long generation, long index, long timeMs, int writer) implements Comparable<PointId> {
+/// @param complete whether the point has a recovery point
+public record PointId(long generation, long index, long timeMs, int writer, boolean complete)
+        implements Comparable<PointId> {
     static final String PREFIX = "backups/points/";
 
-    private static final Pattern KEY = Pattern.compile(PREFIX + "(\\d{18})-(\\d{18})-(\\d{18})-([0-9a-f]{8})\\.point");
+    private static final Pattern KEY =
+            Pattern.compile(PREFIX + "(\\d{18})-(\\d{18})-(\\d{18})-([0-9a-f]{8})(-partial)?\\.point");
     private static final Comparator<PointId> ORDER = Comparator.comparingLong(PointId::generation)
             .thenComparingLong(PointId::index)
             .thenComparingLong(PointId::timeMs)
-            .thenComparingInt(PointId::writer);
+            .thenComparingInt(PointId::writer)
+            .thenComparing(PointId::complete);
 
     public String key() {
-        return String.format(Locale.ROOT, "%s%018d-%018d-%018d-%08x.point", PREFIX, generation, index, timeMs, writer);
+        return String.format(
+                Locale.ROOT,
+                "%s%018d-%018d-%018d-%08x%s.point",
+                PREFIX,
+                generation,
+                index,
+                timeMs,
+                writer,
+                complete ? "" : "-partial");
     }
 
     public boolean isOf(String clusterId) {
@@ -37,7 +49,8 @@ public record PointId(long generation, long index, long timeMs, int writer) impl
                 Long.parseLong(parts.group(1)),
                 Long.parseLong(parts.group(2)),
                 Long.parseLong(parts.group(3)),
-                Integer.parseUnsignedInt(parts.group(4), 16)));
+                Integer.parseUnsignedInt(parts.group(4), 16),
+                parts.group(5) == null));
     }
 
     @Override

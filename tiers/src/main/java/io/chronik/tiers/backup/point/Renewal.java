@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 
 /// Says that a backup point was still current at a later time, so that an idle cluster writes no new points. There is
 /// one such object, and it is overwritten. It is ignored unless it names the point that is being read.
+/// Only a complete point is renewed.
 ///
 ///     generation int64 | index int64 | timeMs int64 | writer int32 | recoveryPointMs int64
 record Renewal(PointId point, long recoveryPointMs) {
@@ -25,6 +26,6 @@ record Renewal(PointId point, long recoveryPointMs) {
     static Renewal decode(byte[] bytes, String name) {
         ByteBuffer in = Envelope.unwrap(MAGIC, bytes, name);
         if (in.remaining() != BODY_BYTES) throw Envelope.damaged(name, "it has " + bytes.length + " bytes");
-        return new Renewal(new PointId(in.getLong(), in.getLong(), in.getLong(), in.getInt()), in.getLong());
+        return new Renewal(new PointId(in.getLong(), in.getLong(), in.getLong(), in.getInt(), true), in.getLong());
     }
 }

@@ -154,7 +154,7 @@ class PointCodecTest {
 
     @Test
     void aRenewalIsReadBackAndRejectsEveryTruncation() {
-        Renewal renewal = new Renewal(new PointId(1, 2, 3, -4), 5);
+        Renewal renewal = new Renewal(new PointId(1, 2, 3, -4, true), 5);
         byte[] bytes = renewal.encode();
 
         assertThat(HexFormat.of().formatHex(bytes))

@@ -193,7 +193,7 @@ class BackupVerifierTest {
         writePoint(2);
         byte[] point = requireNonNull(
                 store.objects().get(new BackupPoints(store).list().getLast().key()));
-        store.objects().put(new PointId(2, 0, 0, 0).key(), point);
+        store.objects().put(new PointId(2, 0, 0, 0, true).key(), point);
         assertThatThrownBy(this::verify).hasMessageContaining("it was written as");
     }
 }
