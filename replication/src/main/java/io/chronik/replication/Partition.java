@@ -199,12 +199,11 @@ public final class Partition {
                 && replica.assignment().leaderEpoch() == leaderEpoch;
     }
 
-    private boolean leadIfWaiting(int leaderEpoch) {
-        if (!waitsToLead(leaderEpoch)) return false;
+    private void leadIfWaiting(int leaderEpoch) {
+        if (!waitsToLead(leaderEpoch)) return;
         lead();
         replica.publish();
         replica.notifyListeners();
-        return true;
     }
 
     private void follow() {
@@ -371,7 +370,8 @@ public final class Partition {
 
     // ---- Loading a backup ----
 
-    /// Whether this replica is the elected leader, and waits for [#finishLoading].
+    /// Whether this replica is the elected leader, and must load its backup. It leads in the next leader epoch,
+    /// and then aborts the loaded transactions that are open.
     public boolean isLoading() {
         return replica.remote().mustLoad() && waitsToLead(replica.assignment().leaderEpoch());
     }
@@ -403,11 +403,6 @@ public final class Partition {
         LogView log = replica.log.view();
         if (log.endOffset() < firstOffset) replica.restartAt(firstOffset);
         else if (log.startOffset() < startOffset && log.durableEndOffset() >= startOffset) replica.startAt(startOffset);
-    }
-
-    /// Begins to lead, which aborts the loaded transactions that are open. False if `leaderEpoch` is over.
-    public boolean finishLoading(int leaderEpoch) {
-        return isLoading() && leadIfWaiting(leaderEpoch);
     }
 
     // ---- Following ----

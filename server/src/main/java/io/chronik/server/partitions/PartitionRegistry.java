@@ -131,11 +131,6 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return roles.storage();
     }
 
-    /// Lets a replica lead that has [loaded][Partition#isLoading()] its backup, unless `leaderEpoch` is over.
-    public void finishLoading(Partition partition, int leaderEpoch) {
-        roles.finishLoading(partition, leaderEpoch);
-    }
-
     /// Starts following `metadata` once it shows this process's registration, `nodeEpoch`. Completes when the
     /// replicas assigned at that point are open.
     ///

@@ -50,12 +50,6 @@ final class RoleAssigner {
         });
     }
 
-    void finishLoading(Partition partition, int leaderEpoch) {
-        partition.lane().execute(() -> {
-            if (partition.finishLoading(leaderEpoch)) notifyListeners(partition);
-        });
-    }
-
     private void notifyListeners(Partition partition) {
         PartitionView view = partition.view();
         for (LeadershipListener listener : listeners) {

@@ -40,7 +40,7 @@ record BackupSelection(RestoreSettings settings, Stores stores) {
                     "the backup is of a cluster with ACLs or TLS, and this node would let every client read its records. Configure"
                             + " authorizer.class.name and a secured listener. Or keep clients away, start with "
                             + RestoreSettings.ALLOW_UNSECURED
-                            + "=true, and then run `chronik security init` and `chronik security finish`.");
+                            + "=true, and secure the new cluster as docs/operations/restore.md says.");
         }
     }
 }

@@ -78,6 +78,7 @@ public final class RestoreReports {
                 || cluster.metadata().controllerId() != cluster.nodeId()
                 || cluster.security().isAuthorizationEnabled()) return List.of();
         return List.of(
-                "this cluster was restored from one with ACLs or TLS, but lets every client read and write: run `chronik security init` and `chronik security finish`");
+                "this cluster was restored from one with ACLs or TLS, but lets every client read and write:"
+                        + " run `chronik security init --directory NEW-DIR --admin NEW-USER`, and then `chronik security finish`");
     }
 }

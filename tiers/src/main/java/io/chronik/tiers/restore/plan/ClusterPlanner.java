@@ -187,8 +187,8 @@ public final class ClusterPlanner {
         String mode = SecurityMode.of(backup.configOf(ClusterImage.ALL_NODES));
         if (!mode.equals(SecurityMode.OFF)) {
             notes.add(SecurityMode.NAME + " was " + mode
-                    + " and is off, because the new nodes have no certificates. Run `chronik security init`"
-                    + " and `chronik security finish`.");
+                    + " and is off, because the new nodes have no certificates. Run `chronik security init --directory NEW-DIR --admin NEW-USER`"
+                    + ", and then `chronik security finish --directory NEW-DIR`.");
         }
         leftOut(
                         "The dynamic settings of single nodes",
