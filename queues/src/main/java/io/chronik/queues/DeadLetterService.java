@@ -135,6 +135,11 @@ final class DeadLetterService implements RemovalGuard {
         return true;
     }
 
+    @Override
+    public boolean mayKeep(Partition partition) {
+        return !uses().isEmpty() && retention.get().mayKeep(partition.id());
+    }
+
     private ToLongFunction<TopicIdPartition> firstRedriven() {
         boolean hasLedger =
                 cluster().metadata().image().topic(InternalTopics.REDRIVE).isPresent();

@@ -11,8 +11,10 @@ import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.RemovalGuard.Cause;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -66,12 +68,19 @@ public final class QueueRetention {
     /// One request can remove records from thousands of partitions.
     private final Semaphore counting = new Semaphore(2);
 
+    /// The partitions that no queue used at the last check.
+    private volatile Set<TopicIdPartition> unused = Set.of();
+
     public QueueRetention(GroupPositions positions) {
         this.groups = new DelayGroups(positions);
     }
 
     public RetentionReport report() {
         return report;
+    }
+
+    public boolean mayKeep(TopicIdPartition id) {
+        return !unused.contains(id);
     }
 
     /// Starts a retention check, unless the previous one is still running.
@@ -90,11 +99,13 @@ public final class QueueRetention {
         DelayReaders readers = groups.describe(needs.dueHeaders());
         Predicate<Uuid> hasDeadLetterGroup = groups.topicsOf(needs.deadLetterGroups());
         List<Partition> guarded = new ArrayList<>();
+        Set<TopicIdPartition> nowUnused = new HashSet<>();
         for (Partition partition : partitions) {
             TopicIdPartition id = partition.id();
             boolean isGuarded = !readers.of(id).isEmpty()
                     || needs.deadLetterTopics().contains(id.topic())
                     || needs.uncopied().containsKey(id);
+            if (!isGuarded && !hasDeadLetterGroup.test(id.topicId())) nowUnused.add(id);
             // Only the leader knows which records wait for their dead letter. Its log start offset reaches followers.
             if (!partition.view().leading() && hasDeadLetterGroup.test(id.topicId()))
                 PartitionMaintenance.deleteOldSegments(
@@ -102,6 +113,7 @@ public final class QueueRetention {
             else if (isGuarded) guarded.add(partition);
             else PartitionMaintenance.deleteOldSegments(partition, Long.MAX_VALUE);
         }
+        unused = nowUnused;
         List<TopicPartition> oversized = new ArrayList<>();
         Lazy<ToLongFunction<TopicIdPartition>> redriven = new Lazy<>(needs.redriven());
         for (Partition partition : guarded) {

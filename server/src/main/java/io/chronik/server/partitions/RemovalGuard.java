@@ -30,6 +30,11 @@ public interface RemovalGuard {
     /// Called at each retention check. True if the guard applies retention to all of `partitions` itself.
     boolean appliesRetention(Collection<Partition> partitions);
 
+    /// Whether the guard may need records of the partition's local log, even if they are in the object store.
+    default boolean mayKeep(Partition partition) {
+        return false;
+    }
+
     /// Records below `endOffset` are about to be removed. The caller waits for the future, which never fails, and
     /// runs its result afterwards.
     CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause);

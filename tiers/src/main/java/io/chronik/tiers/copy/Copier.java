@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -68,6 +69,7 @@ public final class Copier implements AutoCloseable {
     /// @param ids random numbers for the keys of new objects. It is called on `disk`.
     /// @param controller submits [CopyCommit#DECISION]
     /// @param diskUsage of the data directory. It is called on `disk`.
+    /// @param isHeld whether a queue may keep records from total retention, which it does by keeping the local log
     public record Ports(
             Lane lane,
             Executor disk,
@@ -77,7 +79,8 @@ public final class Copier implements AutoCloseable {
             WriteAccess access,
             Manifests manifests,
             Function<CopyCommit, CompletableFuture<CopyCommit.Results>> controller,
-            Supplier<LogStore.Usage> diskUsage) {}
+            Supplier<LogStore.Usage> diskUsage,
+            Predicate<Partition> isHeld) {}
 
     private record Planning(LedPartition partition, Situation situation) {}
 
@@ -95,7 +98,7 @@ public final class Copier implements AutoCloseable {
         this.ports = ports;
         this.lane = ports.lane();
         this.commits = new CommitQueue(lane, ports.controller());
-        this.relief = new DiskRelief(partitions, ports.diskUsage());
+        this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.isHeld());
         this.configured = image.get();
         this.settings = config.node(configured);
     }

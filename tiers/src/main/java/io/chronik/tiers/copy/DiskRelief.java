@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +31,14 @@ final class DiskRelief {
 
     private final Collection<Partition> partitions;
     private final Supplier<LogStore.Usage> disk;
+    private final Predicate<Partition> isHeld;
     private int checksToSkip;
 
     /// `newestMs` also covers the partition's earlier segments, which must go first.
     private record Droppable(Partition partition, long endOffset, long sizeBytes, long newestMs) {}
 
-    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk) {
+    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk, Predicate<Partition> isHeld) {
+        this.isHeld = isHeld;
         this.partitions = partitions;
         this.disk = disk;
     }
@@ -71,10 +74,10 @@ final class DiskRelief {
         endOffsets.forEach((partition, endOffset) -> partition.lane().execute(() -> drop(partition, endOffset)));
     }
 
-    private static void addDroppable(Partition partition, List<Droppable> droppable) {
+    private void addDroppable(Partition partition, List<Droppable> droppable) {
         PartitionView view = partition.view();
         long limitOffset = Math.min(view.remote().endOffset(), view.highWatermark());
-        if (!isTiered(view) || view.log().startOffset() >= limitOffset) return;
+        if (!isTiered(view) || view.log().startOffset() >= limitOffset || isHeld.test(partition)) return;
         long newestMs = -1;
         for (SegmentInfo segment : view.log().segmentsFrom(0)) {
             if (segment.nextOffset() > limitOffset || segment.sizeBytes() == 0) return;

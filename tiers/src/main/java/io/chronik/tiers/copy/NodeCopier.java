@@ -50,7 +50,8 @@ public final class NodeCopier implements TierPart {
                 access,
                 manifests,
                 commit -> CopyCommit.DECISION.submit(cluster.metadata(), commit),
-                cluster.replicas()::diskUsage);
+                cluster.replicas()::diskUsage,
+                partition -> cluster.replicas().maintenance().guard().mayKeep(partition));
         copier = new Copier(
                 cluster.nodeId(), cluster.replicas().all(), cluster.metadata()::image, new NodeCopyConfig(node), ports);
     }

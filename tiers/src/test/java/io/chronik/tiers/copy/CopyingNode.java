@@ -196,7 +196,8 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
                 this,
                 manifests,
                 this::submit,
-                () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000));
+                () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000),
+                _ -> false);
         copier = new Copier(SELF, partitions, () -> image, this, ports);
         copier.start();
         time.settle();
