@@ -83,13 +83,16 @@ final class BlockCache {
     Part pin(TopicIdPartition partition, RemoteSegment segment, long offset) {
         return locked(() -> {
             CachedSegment cached = entry(partition, segment);
-            int number = indexOf(cached).blockAt(offset);
-            Part block = cached.parts.get(number);
-            if (block == null || block.bytes == null) throw unavailable(cached, number);
-            hits++;
-            block.pins++;
-            return block;
+            return pinLoaded(cached, indexOf(cached).blockAt(offset));
         });
+    }
+
+    private Part pinLoaded(CachedSegment cached, int number) {
+        Part block = cached.parts.get(number);
+        if (block == null || block.bytes == null) throw unavailable(cached, number);
+        hits++;
+        block.pins++;
+        return block;
     }
 
     /// Like [#pin], but starts no download.
@@ -112,6 +115,39 @@ final class BlockCache {
     void unpin(Part block) {
         change(() -> {
             block.pins--;
+            startWaiting();
+        });
+    }
+
+    /// Turns a pin into a hold, which the caller must [#release].
+    synchronized void hold(Part pinned) {
+        pinned.pins--;
+        pinned.holds++;
+        pinned.usedMs = timers.nowMs();
+        pinned.heldUntilMs = pinned.usedMs + settings.holdMs();
+    }
+
+    /// Turns a hold into a pin. If the block was evicted, the result is a new download of it. Throws [NotLoaded] or
+    /// [LogDamaged], and the hold then stays.
+    Part pinHeld(Part held) {
+        return locked(() -> {
+            Part block = held;
+            if (held.bytes != null) {
+                held.pins++;
+            } else {
+                CachedSegment cached = entry(held.owner.partition, held.owner.segment);
+                if (cached.index == null) cached.index = held.owner.index;
+                block = pinLoaded(cached, held.number);
+                memory.onRead(block, false, timers.nowMs());
+            }
+            held.holds--;
+            return block;
+        });
+    }
+
+    void release(Part held) {
+        change(() -> {
+            held.holds--;
             startWaiting();
         });
     }

@@ -60,8 +60,8 @@ final class BlockMemory {
 
     private boolean makeRoom(long bytes, long nowMs) {
         BooleanSupplier fits = () -> usedBytes + bytes <= settings.cacheBytes();
-        evict(spent, _ -> true, fits);
-        evict(unread, block -> block.protectedUntilMs <= nowMs, fits);
+        evict(spent, block -> !block.isHeld(nowMs), fits);
+        evict(unread, block -> block.protectedUntilMs <= nowMs && !block.isHeld(nowMs), fits);
         return fits.getAsBoolean();
     }
 
@@ -87,7 +87,7 @@ final class BlockMemory {
         (toItsEnd ? spent : unread).add(block);
         if (toItsEnd) spentBytes += costOf(block);
         // Whatever is kept, the garbage collector may have to copy.
-        evict(spent, _ -> true, () -> spentBytes <= settings.cacheBytes() / 4);
+        evict(spent, other -> other.holds == 0, () -> spentBytes <= settings.cacheBytes() / 4);
     }
 
     /// Frees the room of a block that was evicted or did not arrive.
@@ -109,6 +109,7 @@ final class BlockMemory {
             each.remove();
             release(block);
             block.detach();
+            block.bytes = null;
         }
     }
 }

@@ -55,6 +55,11 @@ record BlockSlice(BlockCache cache, List<Piece> pieces, long baseOffset, long en
         return new BlockSlice(cache, some, partOffset, endOffset);
     }
 
+    @Override
+    public LogSlice forSlowPeer() {
+        return new UnsentSlice(this);
+    }
+
     private List<Piece> within(int from, int maxBytes) {
         List<Piece> found = new ArrayList<>(2);
         for (Piece piece : pieces) {

@@ -32,6 +32,10 @@ final class Part {
     /// Open slices. Their bytes cannot be freed, so the block stays in the cache.
     int pins;
 
+    /// Pieces of [UnsentSlice]s. They keep the block only until `heldUntilMs`, if others need its room.
+    int holds;
+
+    long heldUntilMs;
     long usedMs;
     long protectedUntilMs;
 
@@ -54,6 +58,10 @@ final class Part {
 
     ByteBuffer batches() {
         return ByteBuffer.wrap(requireNonNull(bytes));
+    }
+
+    boolean isHeld(long nowMs) {
+        return holds > 0 && nowMs < heldUntilMs;
     }
 
     void detach() {

@@ -50,6 +50,10 @@ final class ReadProblems {
         count++;
         long nowMs = clock.nowMs();
         var problem = new RemoteReads.Problem(partition, key, isDamage(failure), messageOf(failure));
+        boolean isNewDamage = problem.damaged()
+                && entries.size() < MAX_COUNT
+                && entries.values().stream()
+                        .noneMatch(known -> known.problem.damaged() && known.problem.key().equals(key));
         entries.put(new Place(key, part), new Entry(problem, nowMs));
         if (entries.size() > MAX_COUNT) {
             entries.remove(entries.entrySet().stream()
@@ -58,7 +62,7 @@ final class ReadProblems {
                     .getKey());
         }
         Long loggedMs = loggedMsByDamage.get(problem.damaged());
-        if (loggedMs != null && nowMs - loggedMs < LOG_INTERVAL_MS) return;
+        if (!isNewDamage && loggedMs != null && nowMs - loggedMs < LOG_INTERVAL_MS) return;
         loggedMsByDamage.put(problem.damaged(), nowMs);
         (problem.damaged() ? LOG.atError() : LOG.atWarn())
                 .addKeyValue("partition", partition.topicPartition())

@@ -40,6 +40,11 @@ public record ReadSettings(
         return Math.max(1, protectMs / 50);
     }
 
+    /// How long a response that its peer does not read keeps its blocks from readers that wait.
+    long holdMs() {
+        return protectMs / 5;
+    }
+
     /// What nobody has asked for in this time is dropped.
     long idleMs() {
         return 6 * protectMs;

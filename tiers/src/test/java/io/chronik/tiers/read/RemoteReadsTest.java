@@ -1,5 +1,8 @@
 package io.chronik.tiers.read;
 
+import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -146,6 +149,71 @@ class RemoteReadsTest {
         bench.round(0);
 
         assertThat(waiting.ready()).isDone();
+    }
+
+    @Test
+    void responsesThatNobodyReadsYieldTheirBlocksAndAreSentLater() {
+        ReadBench bench = bench(5_000);
+        TwinLogs logs = cold(bench, 0, 40, 128_000);
+        byte[] expected = allOfTwin(bench, logs);
+        List<LogSlice> unsent = IntStream.range(0, 40)
+                .mapToObj(block -> read(bench, logs, 2L * block).forSlowPeer())
+                .toList();
+
+        assertThat(readAll(bench, logs)).isEqualTo(expected);
+
+        assertThat(bench.reads.stats().usedBytes()).isLessThan(5_000 + 5_000);
+        ByteBuffer sent = ByteBuffer.allocate(expected.length);
+        for (LogSlice slice : unsent) send(bench, slice, sent);
+        assertThat(sent.array()).isEqualTo(expected);
+        bench.round(120_000);
+        assertThat(bench.reads.stats().usedBytes()).isZero();
+    }
+
+    @Test
+    void aResponseOfSeveralBlocksIsSentAfterTheCacheHasForgottenItsSegment() {
+        ReadBench bench = bench(200_000);
+        TwinLogs logs = cold(bench, 0, 4, 128_000);
+        byte[] expected = readAll(bench, logs);
+        LogSlice unsent = logs.tiered().read(0, 8, 1 << 20, true).forSlowPeer();
+        bench.round(120_000);
+        assertThat(bench.reads.stats().usedBytes()).isZero();
+        ByteBuffer sent = ByteBuffer.allocate(expected.length);
+
+        send(bench, unsent, sent);
+
+        assertThat(sent.array()).isEqualTo(expected);
+    }
+
+    @Test
+    void aResponseThatIsBeingReadKeepsItsBlock() throws IOException {
+        ReadBench bench = bench(1);
+        TwinLogs logs = cold(bench, 0, 8, 128_000);
+        try (LogSlice unsent = read(bench, logs, 0).forSlowPeer()) {
+            var waiting = (ReadResult.Pending) logs.tiered().tryRead(8, 16, 1, true);
+
+            for (int at = 0; at < 20; at++) {
+                bench.round(900);
+                unsent.copyTo(at, ByteBuffer.allocate(1));
+            }
+
+            assertThat(waiting.ready()).isNotDone();
+        }
+    }
+
+    /// Copies `slice` as a connection does, and closes it.
+    private static void send(ReadBench bench, LogSlice slice, ByteBuffer target) {
+        int start = target.position();
+        try (slice) {
+            var _ = bench.answer(() -> {
+                try {
+                    slice.copyTo(target.position() - start, target);
+                    return target;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.chronik.server.net.response;
 
 import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.NotLoaded;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -42,6 +43,7 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
     /// Chunks hold parts of this buffer. It is replaced when it is full.
     private ByteBuf copies = Unpooled.EMPTY_BUFFER;
 
+    private Runnable resume = () -> {};
     private int handedBytes;
     private boolean closed;
 
@@ -53,8 +55,14 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
         this.zeroCopy = zeroCopy;
     }
 
+    /// `resume` asks for the next chunk. It runs on any thread, when records that were evicted are in memory again.
+    void resumeWith(Runnable resume) {
+        this.resume = resume;
+    }
+
+    /// Null while the next records are being downloaded.
     @Override
-    public Object readChunk(ByteBufAllocator allocator) throws IOException {
+    public @Nullable Object readChunk(ByteBufAllocator allocator) throws IOException {
         LogSlice slice = nextSlice();
         FileChannel file = slice == null ? null : fileToSend(slice);
         if (slice != null && file != null) {
@@ -72,7 +80,9 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
         try {
             fill(chunk);
             handedBytes += chunk.readableBytes();
-            return chunk;
+            if (chunk.isReadable()) return chunk;
+            chunk.release();
+            return null;
         } catch (IOException | RuntimeException failure) {
             chunk.release();
             throw failure;
@@ -99,7 +109,7 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
             if (fileToSend(slice) != null) break;
             List<ByteBuffer> views = avoidsCopy(slice) ? slice.lend() : List.of();
             if (views.isEmpty()) {
-                copyMore(slice);
+                if (!copyMore(slice)) break;
             } else {
                 moveCopies(chunk);
                 insertions.remove();
@@ -132,22 +142,33 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
         return avoidsCopy(slice) ? slice.channel().orElse(null) : null;
     }
 
-    private void copyMore(LogSlice slice) throws IOException {
-        int count = Math.min(copies.writableBytes(), slice.sizeBytes() - copiedBytes);
-        copy(slice, copiedBytes, count, copies);
-        copiedBytes += count;
-        if (copiedBytes < slice.sizeBytes()) return;
+    /// Returns false if the rest must be downloaded first.
+    private boolean copyMore(LogSlice slice) throws IOException {
+        int before = copies.writerIndex();
+        try {
+            copy(slice, copiedBytes, Math.min(copies.writableBytes(), slice.sizeBytes() - copiedBytes), copies);
+        } catch (NotLoaded evicted) {
+            var _ = evicted.ready().whenComplete((_, _) -> resume.run());
+            return false;
+        } finally {
+            copiedBytes += copies.writerIndex() - before;
+        }
+        if (copiedBytes < slice.sizeBytes()) return true;
         copiedBytes = 0;
         insertions.remove().slice.close();
+        return true;
     }
 
     /// Appends `count` bytes of `slice`, from its byte `from`, to `target`, which has room for them.
     static void copy(LogSlice slice, int from, int count, ByteBuf target) throws IOException {
         ByteBuffer window = target.internalNioBuffer(target.writerIndex(), count);
-        slice.copyTo(from, window);
+        try {
+            slice.copyTo(from, window);
+        } finally {
+            target.writerIndex(target.writerIndex() + count - window.remaining());
+        }
         // The frame's size is already written: fewer bytes would shift all that follow.
         if (window.hasRemaining()) throw new IOException("the slice ends early");
-        target.writerIndex(target.writerIndex() + count);
     }
 
     private void moveCopies(LentBuffers chunk) {
@@ -156,7 +177,7 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
 
     @Override
     @SuppressWarnings("deprecation") // Netty's interface still has it.
-    public Object readChunk(ChannelHandlerContext context) throws IOException {
+    public @Nullable Object readChunk(ChannelHandlerContext context) throws IOException {
         return readChunk(context.alloc());
     }
 

@@ -50,10 +50,21 @@ public final class ResponseEncoder implements Writable {
             RequestHeader request, AbstractResponse response, short version, Channel channel, boolean zeroCopy) {
         int copiedBytes = channel.isWritable() ? ResponseChunks.COPIED_BYTES : 0;
         Encoded encoded = encode(request, response, version, channel.alloc(), copiedBytes, zeroCopy);
-        // Only the connections that need this handler pay for it. Those with TLS have it from the start.
-        if (encoded.message instanceof ResponseChunks && channel.pipeline().get(ChunkedWriteHandler.class) == null)
-            channel.pipeline().addFirst(new ChunkedWriteHandler());
+        if (encoded.message instanceof ResponseChunks chunks) {
+            ChunkedWriteHandler writer = chunkWriter(channel);
+            // Always in an event of its own, because the writer is not reentrant.
+            chunks.resumeWith(() -> channel.eventLoop().execute(writer::resumeTransfer));
+        }
         return encoded;
+    }
+
+    /// Only the connections that need this handler pay for it. Those with TLS have it from the start.
+    private static ChunkedWriteHandler chunkWriter(Channel channel) {
+        ChunkedWriteHandler writer = channel.pipeline().get(ChunkedWriteHandler.class);
+        if (writer != null) return writer;
+        writer = new ChunkedWriteHandler();
+        channel.pipeline().addFirst(writer);
+        return writer;
     }
 
     private static Encoded encode(
@@ -102,7 +113,7 @@ public final class ResponseEncoder implements Writable {
 
     private void writeSlice(LogSlice slice) {
         try {
-            if (insertions != null) insertions.add(new Insertion(buffer.writerIndex(), slice));
+            if (insertions != null) insertions.add(new Insertion(buffer.writerIndex(), slice.forSlowPeer()));
             else ResponseChunks.copy(slice, 0, slice.sizeBytes(), buffer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

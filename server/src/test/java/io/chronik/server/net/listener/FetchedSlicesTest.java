@@ -1,5 +1,7 @@
 package io.chronik.server.net.listener;
 
+import java.util.concurrent.CompletableFuture;
+import io.chronik.log.read.NotLoaded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.read.LogSlice;
@@ -92,6 +94,8 @@ class FetchedSlicesTest {
         private final int sizeBytes;
         private final boolean hasChannel;
         private boolean lends;
+        private boolean isEvictable;
+        private final AtomicInteger loadedBytes = new AtomicInteger(Integer.MAX_VALUE);
         private ByteBuffer lent = ByteBuffer.allocate(0);
         private final AtomicInteger closes = new AtomicInteger();
 
@@ -137,8 +141,19 @@ class FetchedSlicesTest {
 
         @Override
         public void copyTo(int from, ByteBuffer target) throws IOException {
+            int loaded = loadedBytes.get();
+            if (from + target.remaining() > loaded) {
+                target.put(file, position + from, loaded - from);
+                throw new NotLoaded(CompletableFuture.runAsync(() -> loadedBytes.compareAndSet(loaded, loaded + 50_001)));
+            }
             copiedBytes.addAndGet(target.remaining());
             LogSlice.super.copyTo(from, target);
+        }
+
+        @Override
+        public LogSlice forSlowPeer() {
+            if (isEvictable) loadedBytes.set(0);
+            return this;
         }
 
         @Override
@@ -214,6 +229,29 @@ class FetchedSlicesTest {
                     assertThat(parts.get(5).highWatermark()).isEqualTo(9);
                 }
             }
+        }
+    }
+
+    @Test
+    void aResponseWaitsForRecordsThatWereEvicted() throws Exception {
+        Slice evicted = new Slice(11, 1_000_000, false);
+        evicted.isEvictable = true;
+        RequestHandler handler = request -> request.reply(
+                request.header().correlationId() == 0
+                        ? response(new SliceRecords(evicted), slice(5, 70_000, true))
+                        : response(slice(3, 10, false)));
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler);
+                RawClient client = server.client()) {
+            // When
+            client.send(FETCH, 0);
+            client.send(FETCH, 1);
+            // Then
+            FetchResponse got = (FetchResponse) client.receive(FETCH, 0);
+            List<PartitionData> parts = got.data().responses().getFirst().partitions();
+            assertThat(bytes(parts.get(0))).isEqualTo(part(11, 1_000_000));
+            assertThat(bytes(parts.get(1))).isEqualTo(part(5, 70_000));
+            assertThat(client.receive(FETCH, 1)).isInstanceOf(FetchResponse.class);
+            assertThat(evicted.loadedBytes).hasValue(20 * 50_001);
         }
     }
 
