@@ -49,7 +49,8 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     /// the file open by itself, and must be closed too.
     LogSlice part(int from, int sizeBytes, long baseOffset);
 
-    /// Takes over this slice for a peer that may read it much later, or never. The result need not keep downloaded bytes
+    /// Takes over this slice for a peer that may read it much later, or never. The result need not keep downloaded
+    /// bytes
     /// in memory: its `copyTo` may copy only some, and then throw [NotLoaded].
     default LogSlice forSlowPeer() {
         return this;

@@ -183,7 +183,8 @@ final class Planner {
                 ? Math.min(node.uploadIntervalMs(), node.taskIntervalMs())
                 : node.uploadIntervalMs();
         long delayMs = Math.min(
-                intervalMs - now.progress().pendingMs(),
+                Math.min(intervalMs, topic.log().segment().ms())
+                        - now.progress().pendingMs(),
                 untilOlderThan(pending.getFirst(), topic.log().tiering().localMs()));
         if (delayMs <= 0 || now.has(Situation.Flag.HURRIED)) return new Step.Copy(Step.Extent.APPEND, stableEnd);
         long closedEnd = nextOffset;

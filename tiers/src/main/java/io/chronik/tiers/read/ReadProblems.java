@@ -53,7 +53,8 @@ final class ReadProblems {
         boolean isNewDamage = problem.damaged()
                 && entries.size() < MAX_COUNT
                 && entries.values().stream()
-                        .noneMatch(known -> known.problem.damaged() && known.problem.key().equals(key));
+                        .noneMatch(known ->
+                                known.problem.damaged() && known.problem.key().equals(key));
         entries.put(new Place(key, part), new Entry(problem, nowMs));
         if (entries.size() > MAX_COUNT) {
             entries.remove(entries.entrySet().stream()

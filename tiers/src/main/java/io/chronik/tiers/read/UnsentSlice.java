@@ -1,12 +1,12 @@
 package io.chronik.tiers.read;
 
-import java.util.ArrayList;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.segment.LogDamaged;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import io.chronik.log.segment.LogDamaged;
-import io.chronik.log.read.LogSlice;
 import java.util.Optional;
 
 /// The records of a response that waits for its peer. If the peer does not read and other readers need the room, the

@@ -74,6 +74,22 @@ class UploadTest extends CopyingNode {
     }
 
     @Test
+    void aQuietPartitionIsUploadedWhenItsSegmentIsDueToRoll() {
+        var segment = log.segment();
+        log = log.withSegment(new LogSettings.SegmentSettings(
+                segment.bytes(), segment.indexBytes(), segment.indexIntervalBytes(), 10_000, 0));
+        startTiered();
+        write(1);
+
+        time.advance(9_000);
+        long beforeRoll = remote().endOffset();
+        time.advance(3_000);
+
+        assertThat(beforeRoll).isZero();
+        assertThat(remote().endOffset()).isEqualTo(1);
+    }
+
+    @Test
     void nothingAtOrAboveAnOpenTransactionIsUploaded() {
         startTiered();
         write(2);

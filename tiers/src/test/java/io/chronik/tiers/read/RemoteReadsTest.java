@@ -1,8 +1,5 @@
 package io.chronik.tiers.read;
 
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +16,9 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.tiers.format.RemoteSegment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.chronik.server.net.listener;
 
-import java.util.concurrent.CompletableFuture;
-import io.chronik.log.read.NotLoaded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.NotLoaded;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientRequest;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.compress.Compression;
@@ -144,7 +144,8 @@ class FetchedSlicesTest {
             int loaded = loadedBytes.get();
             if (from + target.remaining() > loaded) {
                 target.put(file, position + from, loaded - from);
-                throw new NotLoaded(CompletableFuture.runAsync(() -> loadedBytes.compareAndSet(loaded, loaded + 50_001)));
+                throw new NotLoaded(
+                        CompletableFuture.runAsync(() -> loadedBytes.compareAndSet(loaded, loaded + 50_001)));
             }
             copiedBytes.addAndGet(target.remaining());
             LogSlice.super.copyTo(from, target);
