@@ -1,5 +1,6 @@
 package io.chronik.bench;
 
+import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.broker.Directories;
 import io.chronik.bench.broker.KafkaRecipe;
 import io.chronik.bench.cases.ApplicationRun;
@@ -80,6 +81,9 @@ final class CompareCommand implements Callable<Integer> {
             description = "How long cluster-quiet and queue-soak last (default: ${DEFAULT-VALUE}).")
     private int quietMinutes = Cases.QUIET_MINUTES;
 
+    @Option(names = "--tiers-gb", description = "The size of the topics in tiers-join; the other tiers-* cases grow with it (default: ${DEFAULT-VALUE}).")
+    private double tiersGb = Tiers.FULL_GB;
+
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
 
@@ -127,12 +131,13 @@ final class CompareCommand implements Callable<Integer> {
         if (pairs < 1 || seconds <= 0 || faults < 1 || kafkaFaults < 1 || quietMinutes < 1 || !applications.isValid())
             throw new ParameterException(
                     spec.commandLine(), "--pairs, --faults, --kafka-faults and all durations must be more than 0");
+        if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
         if (!unsaved && HEAP_VARIABLES.stream().anyMatch(name -> System.getenv(name) != null))
             throw new ParameterException(
                     spec.commandLine(),
                     "the tables are for the default heap: add --no-save, or unset "
                             + String.join(" and ", HEAP_VARIABLES));
-        return Bench.selected(spec, Cases.all(quietMinutes), cases);
+        return Bench.selected(spec, Cases.all(quietMinutes, tiersGb), cases);
     }
 
     private List<String> taking(List<String> brokers) {
@@ -148,6 +153,7 @@ final class CompareCommand implements Callable<Integer> {
         facts.put("pairs", pairs);
         facts.put("secondsOfARun", seconds);
         facts.put("appSeconds", applications.maxSeconds());
+        facts.put("tiersGb", tiersGb);
         facts.put("faults", faults);
         facts.put("kafkaFaults", kafkaFaults);
         facts.put("warmPages", warmPages);

@@ -36,11 +36,11 @@ public final class Cases {
     private Cases() {}
 
     public static List<Case> all() {
-        return all(QUIET_MINUTES);
+        return all(QUIET_MINUTES, Tiers.FULL_GB);
     }
 
-    /// `quietMinutes` is how long the soaks last.
-    public static List<Case> all(int quietMinutes) {
+    /// `quietMinutes` is how long the soaks last, and `tiersGb` the size of the [Tiers] cases.
+    public static List<Case> all(int quietMinutes, double tiersGb) {
         List<Case> cases = new ArrayList<>();
         Applications.addTo(cases, BOTH, ALONE);
         javaProducers(cases);
@@ -81,6 +81,7 @@ public final class Cases {
         cases.add(new Case.Lifecycle("recovery-1gib", BOTH, 2, Recoveries.ofGib(1)));
         RegistryCases.addTo(cases, ALONE);
         cases.add(new Case.Lifecycle(LinkAgainstMirrorMaker.NAME, ALONE, 1, LinkAgainstMirrorMaker.FULL_SIZE::measure));
+        new Tiers(tiersGb).addTo(cases, ALONE);
         clusters(cases, quietMinutes);
         return cases;
     }

@@ -1,5 +1,7 @@
 package io.chronik.bench.load;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +64,22 @@ public final class JavaConsumer {
             double took = (System.nanoTime() - beginNs) / 1e9;
             if (count > expected) throw new IllegalStateException(count + " records came back, not " + expected);
             return Measured.of(count, bytes, took, target.cpu().minus(cpuBefore));
+        }
+    }
+
+    /// Reads from the beginning until every partition has returned its first record, or `patience` is over. Returns how
+    /// many have.
+    public int advancedPartitions(Duration patience) {
+        try (KafkaConsumer<byte[], byte[]> consumer = open()) {
+            consumer.seekToBeginning(partitions);
+            Set<Integer> advanced = new HashSet<>();
+            long endNs = System.nanoTime() + patience.toNanos();
+            while (advanced.size() < partitions.size() && System.nanoTime() < endNs) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                    if (record.offset() == 0) advanced.add(record.partition());
+                }
+            }
+            return advanced.size();
         }
     }
 

@@ -40,6 +40,7 @@ public final class TargetRows {
         RegistryTargets.addTo(bars);
         LinkTargets.addTo(bars);
         QueueTargets.addTo(bars);
+        TierTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
         return bars;
