@@ -1,11 +1,11 @@
 package io.chronik.bench;
 
-import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.broker.Directories;
 import io.chronik.bench.broker.KafkaRecipe;
 import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.probe.DiskProbe;
 import io.chronik.bench.probe.MachineProbe;
 import io.chronik.bench.report.Pages;
@@ -81,7 +81,10 @@ final class CompareCommand implements Callable<Integer> {
             description = "How long cluster-quiet and queue-soak last (default: ${DEFAULT-VALUE}).")
     private int quietMinutes = Cases.QUIET_MINUTES;
 
-    @Option(names = "--tiers-gb", description = "The size of the topics in tiers-join; the other tiers-* cases grow with it (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--tiers-gb",
+            description =
+                    "The size of the topics in tiers-join; the other tiers-* cases grow with it (default: ${DEFAULT-VALUE}).")
     private double tiersGb = Tiers.FULL_GB;
 
     @Option(names = "--work-dir", description = "Where the brokers write.")

@@ -1,29 +1,30 @@
 package io.chronik.bench.cases;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
+import static io.chronik.bench.cases.FirstContact.awaitMetadata;
+
 import io.chronik.bench.broker.BrokerCluster;
 import io.chronik.bench.broker.BrokerProcess;
+import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.load.CpuSeconds;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
 import io.chronik.bench.load.JavaConsumer;
 import io.chronik.bench.load.JavaProducer;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Map;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
-import java.nio.file.Path;
-import io.chronik.bench.broker.Recipe;
-import io.chronik.bench.store.S3Server;
-import io.chronik.bench.store.SlowProxy;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
+import io.chronik.bench.store.S3Server;
+import io.chronik.bench.store.SlowProxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
-import static io.chronik.bench.cases.FirstContact.awaitMetadata;
 
 /// Tiered storage on one node, with SeaweedFS on the same machine. Each case compares a tiered topic with an untiered
 /// one on the same node.
@@ -55,7 +56,8 @@ public record Tiers(double gb) {
     private static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true");
 
     /// Tiered, and the replicas keep only the active segment.
-    private static final Map<String, String> COLD = Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
+    private static final Map<String, String> COLD =
+            Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
 
     void addTo(List<Case> cases, List<String> brokers) {
         cases.add(new Case.Lifecycle(STORE_DOWN, brokers, 3, onNode(this::storeDown)));
@@ -86,8 +88,12 @@ public record Tiers(double gb) {
         fullSpeed.take(false, seconds);
         fullSpeed.take(true, seconds);
         Measured throughput = AlternatingRuns.compare(seconds, fullSpeed);
-        List<List<Measured>> paced = inTurns(4, tiered ->
-                produce(setup, tiered, producer -> producer.atRate(RATE, AlternatingRuns.WARM_UP_SECONDS, seconds / 2)));
+        List<List<Measured>> paced = inTurns(
+                4,
+                tiered -> produce(
+                        setup,
+                        tiered,
+                        producer -> producer.atRate(RATE, AlternatingRuns.WARM_UP_SECONDS, seconds / 2)));
         double untiered = Measured.meanOf(paced.getFirst()).get(Metric.P99_MS);
         double tiered = Measured.meanOf(paced.getLast()).get(Metric.P99_MS);
         return Measured.of(Metric.MIB_PER_SECOND, throughput.get(Metric.MIB_PER_SECOND))
@@ -118,7 +124,11 @@ public record Tiers(double gb) {
             long records = setup.write(topic, bytes);
             // The batches' overhead of 1 % is what has spilled into the active segment.
             if (tiered) awaitRarely(() -> setup.topics.uploadedOffsets(topic, 1) > 0.95 * records);
-            Measured measured = Measured.of(records, bytes, secondsSince(beginNs), setup.target.cpu().minus(before))
+            Measured measured = Measured.of(
+                            records,
+                            bytes,
+                            secondsSince(beginNs),
+                            setup.target.cpu().minus(before))
                     .with(REQUESTS_PER_GIB, (store.requests() - requests) / (bytes / GIB));
             setup.topics.delete(topic);
             return measured;
@@ -165,7 +175,8 @@ public record Tiers(double gb) {
             do {
                 setup.write(topic, COLD_PARTITIONS * MIB);
             } while (setup.topics.smallestEndOffset(topic, COLD_PARTITIONS) <= 2 * MIB / RECORD_BYTES);
-            awaitRarely(() -> !setup.topics.localStartOffsets(topic, COLD_PARTITIONS).contains(0L));
+            awaitRarely(() ->
+                    !setup.topics.localStartOffsets(topic, COLD_PARTITIONS).contains(0L));
             BrokerProcess node = setup.cluster.node(1);
             node.stop();
             proxy.delayBy(ADDED_LATENCY);
@@ -184,7 +195,14 @@ public record Tiers(double gb) {
         long bytes = (long) (gb * 1e9);
         try (S3Server store = S3Server.start(work);
                 Setup setup = new Setup(recipe, work, store.settings(store.port()))) {
-            String tiered = setup.create(1, segmentBytes(), Map.of("remote.storage.enable", "true", "local.retention.bytes", Long.toString(2 * segmentBytes())));
+            String tiered = setup.create(
+                    1,
+                    segmentBytes(),
+                    Map.of(
+                            "remote.storage.enable",
+                            "true",
+                            "local.retention.bytes",
+                            Long.toString(2 * segmentBytes())));
             setup.write(tiered, bytes);
             awaitRarely(() -> setup.topics.sizeBytes(tiered) <= 3 * segmentBytes());
             double localMb = setup.topics.sizeBytes(tiered) / 1e6;

@@ -225,7 +225,10 @@ public final class Topics implements AutoCloseable {
     }
 
     public long smallestEndOffset(String name, int partitions) {
-        return offsets(name, partitions, OffsetSpec.latest()).stream().mapToLong(ListOffsetsResultInfo::offset).min().orElseThrow();
+        return offsets(name, partitions, OffsetSpec.latest()).stream()
+                .mapToLong(ListOffsetsResultInfo::offset)
+                .min()
+                .orElseThrow();
     }
 
     /// The offsets that are in the object store, in all partitions.
@@ -235,14 +238,18 @@ public final class Topics implements AutoCloseable {
 
     /// The first offset that each leader has on its disk, in no particular order.
     public List<Long> localStartOffsets(String name, int partitions) {
-        return offsets(name, partitions, OffsetSpec.earliestLocal()).stream().map(ListOffsetsResultInfo::offset).toList();
+        return offsets(name, partitions, OffsetSpec.earliestLocal()).stream()
+                .map(ListOffsetsResultInfo::offset)
+                .toList();
     }
 
     public void alter(String name, Map<String, String> configs) {
         List<AlterConfigOp> changes = configs.entrySet().stream()
-                .map(config -> new AlterConfigOp(new ConfigEntry(config.getKey(), config.getValue()), AlterConfigOp.OpType.SET))
+                .map(config -> new AlterConfigOp(
+                        new ConfigEntry(config.getKey(), config.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
-        get(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), changes)).all());
+        get(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), changes))
+                .all());
     }
 
     /// The bytes of the topic's logs, in all replicas.

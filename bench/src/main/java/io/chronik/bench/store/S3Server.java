@@ -1,27 +1,27 @@
 package io.chronik.bench.store;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletionException;
-import java.nio.file.Files;
+import io.chronik.bench.broker.Directories;
+import io.chronik.bench.load.Topics;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.io.InputStream;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.net.URI;
-import java.io.UncheckedIOException;
-import org.apache.kafka.common.Uuid;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import io.chronik.bench.broker.Directories;
-import io.chronik.bench.load.Topics;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
 
 /// SeaweedFS on loopback, with one bucket that anyone may read. It is always killed when the benchmark exits.
 public final class S3Server implements AutoCloseable {
@@ -34,18 +34,23 @@ public final class S3Server implements AutoCloseable {
     private static final Pattern SEGMENT_KEY = Pattern.compile("<Key>([^<]+\\.segment)</Key>");
     private static final Pattern REQUESTS = Pattern.compile("(?m)^SeaweedFS_s3_request_total\\{.*} (\\S+)$");
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
     private final Path directory;
     private final int firstPort = freePorts();
     private final Process process;
 
     private S3Server(Path work) throws IOException {
         Path installer = Path.of(System.getProperty("bench.home", "."), "integration-tests", "seaweedfs.sh");
-        Process install = new ProcessBuilder(installer.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process install = new ProcessBuilder(installer.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String program = new String(install.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (install.onExit().join().exitValue() != 0) throw new IOException(installer + " has failed");
-        directory = Files.createTempDirectory(Files.createDirectories(work), "seaweedfs-").toAbsolutePath();
+        directory = Files.createTempDirectory(Files.createDirectories(work), "seaweedfs-")
+                .toAbsolutePath();
         Files.writeString(directory.resolve("s3.json"), """
                 {"identities":[{"name":"anonymous","actions":["Read","List"]},
                  {"name":"bench","credentials":[{"accessKey":"%s","secretKey":"%s"}],
@@ -62,7 +67,7 @@ public final class S3Server implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
-    /// Returns when the bucket can be written to.
+    /// Returns when the bucket exists. The first large object waits for a volume, so write one before measuring.
     public static S3Server start(Path work) {
         try {
             S3Server server = new S3Server(work);
@@ -80,21 +85,30 @@ public final class S3Server implements AutoCloseable {
     /// A node's settings for this server, or for a proxy of it, at `port`.
     public Map<String, String> settings(int port) {
         return Map.of(
-                "chronik.storage.url", "s3://" + BUCKET + "/bench",
-                "chronik.storage.s3.endpoint", "http://127.0.0.1:" + port,
-                "chronik.storage.s3.region", "us-east-1",
-                "chronik.storage.s3.access.key.id", ACCESS_KEY,
-                "chronik.storage.s3.secret.access.key", SECRET_KEY);
+                "chronik.storage.url",
+                "s3://" + BUCKET + "/bench",
+                "chronik.storage.s3.endpoint",
+                "http://127.0.0.1:" + port,
+                "chronik.storage.s3.region",
+                "us-east-1",
+                "chronik.storage.s3.access.key.id",
+                ACCESS_KEY,
+                "chronik.storage.s3.secret.access.key",
+                SECRET_KEY);
     }
 
     /// The S3 requests so far, as the server has counted them.
     public double requests() {
-        return REQUESTS.matcher(text(METRICS, "/metrics")).results().mapToDouble(line -> Double.parseDouble(line.group(1))).sum();
+        return REQUESTS.matcher(text(METRICS, "/metrics"))
+                .results()
+                .mapToDouble(line -> Double.parseDouble(line.group(1)))
+                .sum();
     }
 
     /// Downloads a topic's segments one after the other, and returns the MiB per second.
     public double download(Uuid topicId) {
-        List<String> keys = SEGMENT_KEY.matcher(text(0, "/" + BUCKET + "?list-type=2&prefix=bench/topics/" + topicId))
+        List<String> keys = SEGMENT_KEY
+                .matcher(text(0, "/" + BUCKET + "?list-type=2&prefix=bench/topics/" + topicId))
                 .results()
                 .map(key -> key.group(1))
                 .toList();
@@ -103,7 +117,10 @@ public final class S3Server implements AutoCloseable {
         long bytes = 0;
         long beginNs = System.nanoTime();
         for (String key : keys) {
-            try (InputStream in = uri(0, "/" + BUCKET + "/" + key).toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            try (InputStream in = uri(0, "/" + BUCKET + "/" + key)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY)
+                    .getInputStream()) {
                 for (int read; (read = in.read(buffer)) >= 0; ) bytes += read;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -124,10 +141,24 @@ public final class S3Server implements AutoCloseable {
     }
 
     private List<String> command(String program) {
-        List<String> command = new ArrayList<>(List.of(program, "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1",
-                "-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=4096", "-volume.max=64",
-                "-volume.minFreeSpace=0", "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0", "-filer.localSocket=f.sock",
-                "-s3.localSocket=s.sock", "-metricsIp=127.0.0.1", "-metricsPort=" + (firstPort + METRICS)));
+        List<String> command = new ArrayList<>(List.of(
+                program,
+                "server",
+                "-dir=.",
+                "-ip=127.0.0.1",
+                "-ip.bind=127.0.0.1",
+                "-master.telemetry=false",
+                "-master.peers=none",
+                "-master.volumeSizeLimitMB=4096",
+                "-volume.max=64",
+                "-volume.minFreeSpace=0",
+                "-s3",
+                "-s3.config=s3.json",
+                "-s3.port.iceberg=0",
+                "-filer.localSocket=f.sock",
+                "-s3.localSocket=s.sock",
+                "-metricsIp=127.0.0.1",
+                "-metricsPort=" + (firstPort + METRICS)));
         int port = firstPort;
         for (String part : PARTS) {
             command.add("-" + part + ".port=" + port++);
@@ -136,7 +167,7 @@ public final class S3Server implements AutoCloseable {
         return command;
     }
 
-    /// A file that is written through the filer creates the bucket, and its volumes.
+    /// A file that is written through the filer creates the bucket.
     private boolean isWritable() {
         if (!process.isAlive()) throw new IllegalStateException("SeaweedFS has exited; see its log in logs/");
         try {
@@ -152,7 +183,8 @@ public final class S3Server implements AutoCloseable {
 
     private String text(int portIndex, String path) {
         HttpRequest get = HttpRequest.newBuilder(uri(portIndex, path)).build();
-        HttpResponse<String> response = http.sendAsync(get, HttpResponse.BodyHandlers.ofString()).join();
+        HttpResponse<String> response =
+                http.sendAsync(get, HttpResponse.BodyHandlers.ofString()).join();
         if (response.statusCode() != 200) throw new IllegalStateException("SeaweedFS: " + response);
         return response.body();
     }

@@ -1,13 +1,13 @@
 package io.chronik.bench.store;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.time.Duration;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.util.concurrent.locks.LockSupport;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /// Forwards connections to a loopback port, and delays the first byte of each response.
 public final class SlowProxy implements AutoCloseable {
@@ -55,7 +55,8 @@ public final class SlowProxy implements AutoCloseable {
     }
 
     private void serve(Socket client) {
-        try (client; Socket server = new Socket(InetAddress.getLoopbackAddress(), targetPort)) {
+        try (client;
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), targetPort)) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             AtomicBoolean requested = new AtomicBoolean();
