@@ -1,6 +1,6 @@
 package io.chronik.metadata.link;
 
-import io.chronik.metadata.config.TieringConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,13 +20,14 @@ public final class MirrorRules {
             "leader.replication.throttled.replicas",
             "follower.replication.throttled.replicas");
 
+    /// Chronik's own configs, and those of tiered storage.
+    private static final List<String> LOCAL_PREFIXES = List.of("chronik.", "remote.", "local.retention.");
+
     private MirrorRules() {}
 
     /// Whether a topic config follows the source. The others can be changed here at any time.
     public static boolean isFollowed(String config) {
-        return !LOCAL_CONFIGS.contains(config)
-                && !TieringConfig.TOPIC_SETTINGS.contains(config)
-                && !config.startsWith("chronik.");
+        return !LOCAL_CONFIGS.contains(config) && LOCAL_PREFIXES.stream().noneMatch(config::startsWith);
     }
 
     /// Why the topic cannot be deleted now, if it cannot.
