@@ -36,6 +36,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Keeps each object in the file that its key names. The directory is created by the first write.
 ///
 /// An object is written in `.incomplete/`, synced and renamed. Several processes may use one directory.
+///
+/// `.incomplete/` is never removed, so its disappearance means that the file system was unmounted or the directory
+/// moved.
+/// Every request then fails. Otherwise objects would be written below the mount point, and be hidden by the next mount.
 public final class DirectoryStore implements ObjectStore {
     private static final String INCOMPLETE = ".incomplete";
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
@@ -45,6 +49,7 @@ public final class DirectoryStore implements ObjectStore {
     private final Path root;
     private final Requests requests;
     private final AtomicBoolean swept = new AtomicBoolean();
+    private volatile boolean wasPresent;
 
     private interface FileWork<T> {
         T run(Request request) throws IOException;
@@ -118,6 +123,7 @@ public final class DirectoryStore implements ObjectStore {
     private <T> CompletableFuture<T> submit(String verb, String key, FileWork<T> work) {
         return requests.submit(verb + " " + url() + "/" + key, request -> {
             try {
+                requireSameDirectory(request);
                 return work.run(request);
             } catch (AccessDeniedException e) {
                 throw request.failure(
@@ -134,6 +140,21 @@ public final class DirectoryStore implements ObjectStore {
                         e);
             }
         });
+    }
+
+    private void requireSameDirectory(Request request) throws IOException {
+        boolean mustExist = wasPresent;
+        try {
+            var _ = Files.readAttributes(root.resolve(INCOMPLETE), BasicFileAttributes.class);
+            wasPresent = true;
+        } catch (NoSuchFileException e) {
+            if (!mustExist) return;
+            throw request.failure(
+                    Kind.NO_SUCH_BUCKET,
+                    "the directory has disappeared or was replaced. Mount it again or put it back. If it was emptied on"
+                            + " purpose, restart the node.",
+                    e);
+        }
     }
 
     private Path fileOf(String key, Request request) {
@@ -158,7 +179,8 @@ public final class DirectoryStore implements ObjectStore {
 
     private Path write(Path file, Content content, Request request) throws IOException {
         Path incomplete = root.resolve(INCOMPLETE);
-        if (!Files.isDirectory(incomplete)) createDurably(incomplete);
+        if (!wasPresent) createDurably(incomplete);
+        wasPresent = true;
         if (!swept.getAndSet(true)) removeAbandoned(incomplete);
         Path temporary = incomplete.resolve(UUID.randomUUID().toString());
         try {
@@ -169,6 +191,7 @@ public final class DirectoryStore implements ObjectStore {
                 out.force(true);
             }
             request.checkWanted();
+            requireSameDirectory(request);
             rename(temporary, file);
         } finally {
             Files.deleteIfExists(temporary);

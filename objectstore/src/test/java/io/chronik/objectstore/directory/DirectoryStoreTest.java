@@ -2,10 +2,12 @@ package io.chronik.objectstore.directory;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreContract;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreFailure.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,6 +63,28 @@ class DirectoryStoreTest extends StoreContract {
                     .extracting(ObjectStore.Entry::key)
                     .isEqualTo(keys.subList(i + 1, keys.size()));
         }
+    }
+
+    @Test
+    void anUnmountedDirectoryIsAnOutageAndGetsNoObjects() throws IOException {
+        store.put("a", Content.of(new byte[1])).join();
+        Path away = Files.move(root, parent.resolve("away"));
+        Files.createDirectory(root);
+
+        for (var request : List.of(
+                store.put("b/c", Content.of(new byte[1])), store.get("a"), store.list("", ""), store.delete("a"))) {
+            assertThatThrownBy(request::join)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            StoreFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(StoreFailure.Kind.NO_SUCH_BUCKET))
+                    .hasMessageContaining("Mount it again");
+        }
+
+        assertThat(root).isEmptyDirectory();
+        Files.delete(root);
+        Files.move(away, root);
+        assertThat(store.get("a").join()).hasSize(1);
     }
 
     @Test
