@@ -214,19 +214,17 @@ public record LogState(
     @Override
     public List<SegmentInfo> segmentsFrom(long offset) {
         List<SegmentInfo> found = new ArrayList<>();
-        for (int i = indexOf(offset); i < segments.size(); i++) {
-            if (nextOffset(i) <= offset) continue;
-            Segment segment = segments.get(i);
-            int skippedBytes = offset > segment.baseOffset() ? positionOf(offset, i) : 0;
-            found.add(new SegmentPart(
-                    nextOffset(i), endPosition(i) - skippedBytes, Math.max(maxTimestamp(i), segment.untimedMs())));
-        }
-        return found;
-    }
-
-    private int positionOf(long offset, int index) {
         try {
-            return new SliceFinder(this, index).position(offset);
+            for (int i = indexOf(offset); i < segments.size(); i++) {
+                if (nextOffset(i) <= offset) continue;
+                Segment segment = segments.get(i);
+                int skippedBytes = offset > segment.baseOffset() ? new SliceFinder(this, i).position(offset) : 0;
+                found.add(new SegmentPart(
+                        nextOffset(i), endPosition(i) - skippedBytes, Math.max(maxTimestamp(i), segment.untimedMs())));
+            }
+            return found;
+        } catch (NoSuchFileException replacedMeanwhile) {
+            return newer(replacedMeanwhile).segmentsFrom(offset);
         } catch (IOException e) {
             throw LogFailure.of("position of offset " + offset, e);
         }

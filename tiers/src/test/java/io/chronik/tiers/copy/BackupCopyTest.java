@@ -13,16 +13,22 @@ import io.chronik.metadata.tier.RemoteLog.Mode;
 import io.chronik.tiers.format.RemoteSegment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Copies that are only for a restore.
@@ -50,7 +56,10 @@ class BackupCopyTest extends CopyingNode {
     }
 
     private void compact() {
-        Compaction compaction = partition().prepareCompaction().orElseThrow();
+        compact(partition().prepareCompaction().orElseThrow());
+    }
+
+    private void compact(Compaction compaction) {
         compaction.run();
         partition().completeCompaction(compaction);
     }
@@ -315,6 +324,53 @@ class BackupCopyTest extends CopyingNode {
         assertThat(failure.orElseThrow()).contains("the log changed at offset 0");
         assertThat(reportedFailures).isEmpty();
         assertThat(copied(remote())).isEqualTo(localRecords());
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, 4L * Integer.getInteger("corruption.scale", 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aCopyThatHasCaughtUpHasTheKeysOfTheLog(long seed) {
+        Random random = new Random(seed);
+        startCompacted(random.nextBoolean() ? 0 : 1 << 20);
+        List<String> keysByOffset = new ArrayList<>();
+        Set<String> live = new TreeSet<>();
+
+        for (int step = 0; step < 120; step++) {
+            switch (random.nextInt(12)) {
+                case 0 -> store.hold(_ -> random.nextInt(3) == 0);
+                case 1 -> mayWrite = random.nextBoolean();
+                case 2, 3 -> store.release();
+                case 4 -> restartCopier();
+                case 5, 6, 7 -> partition().prepareCompaction().ifPresent(this::compact);
+                default -> {
+                    for (int i = 0; i < PER_SEGMENT; i++) {
+                        String key = "key " + random.nextInt(30);
+                        keysByOffset.add(key);
+                        if (!live.remove(key)) live.add(key);
+                        put(key, live.contains(key) ? "value" : null);
+                    }
+                }
+            }
+            time.advance(random.nextInt(5) == 0 ? DELETE_RETENTION_MS : random.nextLong(DUE_MS));
+
+            if (remote().endOffset() == local().endOffset())
+                assertThat(copiedKeys(keysByOffset)).isEqualTo(live);
+        }
+
+        assertThat(history).isNotEmpty();
+    }
+
+    private Set<String> copiedKeys(List<String> keysByOffset) {
+        Set<String> keys = new TreeSet<>();
+        for (String record : copied(remote())) {
+            String key = keysByOffset.get(Integer.parseInt(record.substring(0, record.indexOf('='))));
+            if (record.endsWith("=value")) keys.add(key);
+            else keys.remove(key);
+        }
+        return keys;
     }
 
     private static RemoteLog withLastEpoch(RemoteLog log, int lastEpoch) {

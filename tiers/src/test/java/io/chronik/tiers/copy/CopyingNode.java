@@ -22,6 +22,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.config.TieringConfig;
+import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.MemoryStore;
@@ -36,6 +37,8 @@ import io.chronik.replication.PartitionPeers;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.tiers.format.Manifest;
+import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentIndex;
 import io.chronik.tiers.store.Manifests;
@@ -60,6 +63,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /// A copier with real replicas on a simulated disk, a store in memory, and the controller's decision, in virtual time.
@@ -268,11 +273,22 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
 
     final List<RemoteSegment> segments(RemoteLog copy) {
         if (copy.isEmpty()) return List.of();
-        return new Manifests(this).read(copy.manifest().orElseThrow()).join().segmentsFrom(copy.startOffset());
+        // Not through the store, which may hold or fail requests.
+        var address =
+                new ObjectAddress(store.url(), copy.manifest().orElseThrow().key());
+        ManifestCodec.Root root = ManifestCodec.decodeRoot(object(address.key()), address);
+        List<Manifest.Page> pages = root.pages().stream()
+                .map(page -> ManifestCodec.decodePage(object(page.key()), page))
+                .toList();
+        return root.with(pages).segmentsFrom(copy.startOffset());
+    }
+
+    private byte[] object(String key) {
+        return requireNonNull(store.objects().get(key), key);
     }
 
     final SegmentIndex index(RemoteSegment segment) {
-        byte[] object = requireNonNull(store.objects().get(segment.key()));
+        byte[] object = object(segment.key());
         return SegmentIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
     }
 
@@ -280,11 +296,13 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     final List<String> copied(RemoteLog copy) {
         List<String> values = new ArrayList<>();
         for (RemoteSegment segment : segments(copy)) {
-            byte[] object = requireNonNull(store.objects().get(segment.key()));
+            byte[] object = object(segment.key());
             for (SegmentIndex.Block block : index(segment).blocks()) {
                 ByteBuffer batches = ByteBuffer.wrap(object).slice(block.position(), block.sizeBytes());
                 assertThat(block.matches(batches)).isTrue();
-                values.addAll(Batches.values(batches));
+                for (Record record : MemoryRecords.readableRecords(batches).records()) {
+                    values.add(record.offset() + "=" + (record.hasValue() ? Utils.utf8(record.value()) : null));
+                }
             }
         }
         values.removeIf(value -> Long.parseLong(value.substring(0, value.indexOf('='))) < copy.startOffset());
