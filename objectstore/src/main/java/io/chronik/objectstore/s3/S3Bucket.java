@@ -121,11 +121,15 @@ final class S3Bucket {
     }
 
     Listing list(Request request, String prefix, String afterKey) {
-        if (prefix.isEmpty() || prefix.endsWith("/") || !afterKey.startsWith(prefix)) return page(request, prefix, afterKey);
+        if (prefix.isEmpty() || prefix.endsWith("/") || !afterKey.startsWith(prefix))
+            return page(request, prefix, afterKey);
         // SeaweedFS skips keys when it continues a listing whose prefix ends within a name.
         Listing wider = page(request, prefix.substring(0, prefix.lastIndexOf('/') + 1), afterKey);
-        List<Entry> entries = wider.entries().stream().filter(entry -> entry.key().startsWith(prefix)).toList();
-        return new Listing(entries, wider.hasMore() && entries.size() == wider.entries().size());
+        List<Entry> entries = wider.entries().stream()
+                .filter(entry -> entry.key().startsWith(prefix))
+                .toList();
+        return new Listing(
+                entries, wider.hasMore() && entries.size() == wider.entries().size());
     }
 
     private Listing page(Request request, String prefix, String afterKey) {

@@ -33,6 +33,7 @@ public final class SeaweedFs implements AutoCloseable {
     /// The number of consecutive ports that the server needs.
     public static final int PORTS = 8;
 
+    private static final List<String> PARTS = List.of("s3", "master", "volume", "filer");
     private static final Path INSTALLER = Path.of("..", "integration-tests", "seaweedfs.sh");
 
     private final Path directory;
@@ -132,6 +133,12 @@ public final class SeaweedFs implements AutoCloseable {
     public void close() {
         kill();
         Runtime.getRuntime().removeShutdownHook(killOnExit);
+        // The server has no option for the place of these sockets.
+        for (int index = 0; index < PARTS.size(); index++) {
+            Path.of("/tmp", "seaweedfs-" + PARTS.get(index) + "-grpc-" + (firstPort + 2 * index + 1) + ".sock")
+                    .toFile()
+                    .delete();
+        }
     }
 
     private List<String> command() {
@@ -152,7 +159,7 @@ public final class SeaweedFs implements AutoCloseable {
                 "-filer.localSocket=f.sock",
                 "-s3.localSocket=s.sock"));
         int port = firstPort;
-        for (String part : List.of("s3", "master", "volume", "filer")) {
+        for (String part : PARTS) {
             command.add("-" + part + ".port=" + port++);
             command.add("-" + part + ".port.grpc=" + port++);
         }
