@@ -85,9 +85,11 @@ final class TimeLookup {
             while (position < end) {
                 int at = reader.at(position);
                 if (BatchHeader.baseOffset(reader.window(), at) >= limitOffset) break;
-                if (BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
-                    max = Math.max(max, BatchHeader.maxTimestamp(reader.window(), at));
-                }
+                if (BatchHeader.baseOffset(reader.window(), at) >= state.startOffset()) {
+max = Math.max(max, BatchHeader.maxTimestamp(reader.window(), at));
+} else if (BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
+max = Math.max(max, BatchTimes.maxTimestamp(batchAt(reader, position), 0, state.startOffset()));
+}
                 position = reader.behindDamage(position + reader.sizeAt(position));
             }
         }
@@ -96,13 +98,17 @@ final class TimeLookup {
 
     private Optional<TimestampAndOffset> firstIn(SegmentReader reader, int position, long timestampMs)
             throws IOException {
-        ByteBuffer batch = ByteBuffer.allocate(reader.sizeAt(position));
+return BatchTimes.firstAtOrAfter(batchAt(reader, position), 0, timestampMs, state.startOffset(), limitOffset);
+}
+
+private static ByteBuffer batchAt(SegmentReader reader, int position) throws IOException {
+ByteBuffer batch = ByteBuffer.allocate(reader.sizeAt(position));
         reader.file().read(batch, position);
         batch.flip();
         if (!BatchHeader.hasValidCrc(batch, 0)) {
             throw new LogDamaged("checksum differs at position " + position + " of "
                     + reader.file().path());
         }
-        return BatchTimes.firstAtOrAfter(batch, 0, timestampMs, state.startOffset(), limitOffset);
+        return batch;
     }
 }

@@ -39,7 +39,7 @@ record RemoteTimeLookup(
         return Optional.empty();
     }
 
-    /// The largest timestamp of a batch, or `floorMs` if none is larger.
+    /// The largest timestamp of a record, or `floorMs` if none is larger.
     long maxTimestamp(long floorMs) {
         long max = floorMs;
         List<RemoteSegment> cut = new ArrayList<>(2);
@@ -87,7 +87,7 @@ record RemoteTimeLookup(
             for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
                 if (BatchHeader.baseOffset(batches, at) >= endOffset) break;
                 if (BatchHeader.lastOffset(batches, at) < startOffset) continue;
-                max = Math.max(max, BatchHeader.maxTimestamp(batches, at));
+                max = Math.max(max, BatchTimes.maxTimestamp(batches, at, startOffset));
                 if (BatchHeader.maxTimestamp(batches, at) < timestampMs) continue;
                 var found = BatchTimes.firstAtOrAfter(batches, at, timestampMs, startOffset, endOffset);
                 if (found.isPresent()) return new Searched(found, max);
