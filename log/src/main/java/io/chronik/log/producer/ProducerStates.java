@@ -401,16 +401,13 @@ public final class ProducerStates {
     /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches
     /// since.
     public void onTruncated(long endOffset, HeaderReplay log, long nowMs) throws IOException {
-        ProducerSnapshot before = earlier.upTo(endOffset);
+        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), log, endOffset);
         unstable.clear();
         verified.clear();
         if (entries.isEmpty() && before.entries().isEmpty()) return;
         entries.clear();
         restore(before, log, endOffset);
-        log.run(before.offset(), (buffer, at) -> {
-            boolean since = BatchHeader.baseOffset(buffer, at) >= before.offset();
-            if (since) onAppended(buffer, at, nowMs);
-        });
+        log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));
         recount();
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.log.recovery;
 
+import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
@@ -112,10 +113,11 @@ public final class LogRecovery {
     /// Loads the leader epochs and producer state from their checkpoints, and replays the later batch headers.
     private LeaderEpochHistory replay(List<Segment> segments, long startOffset, long endOffset, CheckpointedState known)
             throws IOException {
-        Optional<ProducerSnapshot> snapshot = snapshot(known, endOffset);
         HeaderReplay log = new HeaderReplay(segments, files);
-        if (snapshot.isPresent()) producers.restore(snapshot.get(), log, endOffset);
-        long producersFrom = snapshot.map(ProducerSnapshot::offset).orElse(0L);
+ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
+ProducerSnapshot snapshot = new StartSnapshot(files).orElse(checkpointed, log, endOffset);
+producers.restore(snapshot, log, endOffset);
+long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
         long epochsFrom = written.isPresent() ? checkpoint.get().recoveryPoint() : startOffset;
@@ -127,7 +129,7 @@ public final class LogRecovery {
         if (from < endOffset) {
             log.run(from, (buffer, at) -> {
                 epochs.onBatch(buffer, at);
-                if (BatchHeader.baseOffset(buffer, at) >= producersFrom) producers.onAppended(buffer, at, nowMs);
+                if (BatchHeader.lastOffset(buffer, at) >= producersFrom) producers.onAppended(buffer, at, nowMs);
             });
         }
         return epochs.history.before(endOffset).from(startOffset);

@@ -1,0 +1,41 @@
+package io.chronik.log.producer;
+
+import io.chronik.log.segment.HeaderReplay;
+import java.io.IOException;
+import io.chronik.log.segment.LogFiles;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.chronik.log.disk.CheckpointFile;
+/// The producer state at the first local offset of a tiered log, in the format of [ProducerSnapshot].
+///
+/// The checkpoint's snapshot is written in the background, and a truncation deletes it. An untiered log can then
+/// rebuild its state from its segments. A tiered log has deleted them, although their records are still in the log
+/// and their producers may still retry.
+public record StartSnapshot(LogFiles files) {
+    public static final String FILE = "start-producers.snapshot";
+
+    /// Durable once the directory is synced.
+    public void write(ProducerSnapshot snapshot) throws IOException {
+        CheckpointFile.replace(files.disk(), path(), snapshot.encode(), CheckpointFile.Sync.BEFORE_RENAME);
+    }
+
+    /// `known`, unless the segments no longer reach back to it and this snapshot is newer.
+    public ProducerSnapshot orElse(ProducerSnapshot known, HeaderReplay log, long endOffset) throws IOException {
+        if (known.offset() >= log.firstOffset().orElse(endOffset)) return known;
+        return read().filter(stored -> known.offset() < stored.offset() && stored.offset() <= endOffset)
+                .orElse(known);
+    }
+
+    /// Call it before the log loses its start, and sync the directory afterwards.
+    public void delete() throws IOException {
+        if (read().isPresent()) files.disk().delete(path());
+    }
+
+    private Optional<ProducerSnapshot> read() throws IOException {
+        return CheckpointFile.readAll(files.disk(), path()).flatMap(ProducerSnapshot::decode);
+    }
+
+    private Path path() {
+        return files.directory().file(FILE);
+    }
+}
