@@ -197,7 +197,7 @@ final class Following implements ReplicaRole {
         long leaderStart = range.leaderStartOffset();
         long leaderEnd = range.leaderEndOffset();
         long ownEnd = replica.log.view().endOffset();
-        if (ownEnd < leaderStart) {
+        if (ownEnd < leaderStart || (ownEnd == leaderStart && range.producers().isPresent())) {
             replica.restartAt(leaderStart);
             range.producers().ifPresent(replica.log::adoptProducers);
             syncThenFetch();
