@@ -1,6 +1,5 @@
 package io.chronik.log;
 
-import io.chronik.log.producer.StartSnapshot;
 import io.chronik.base.Invariant;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.batch.AppendDecision;
@@ -27,6 +26,7 @@ import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.recovery.LogRecovery.Recovered;
 import io.chronik.log.segment.HeaderReplay;
@@ -387,7 +387,7 @@ final class SegmentedLog implements PartitionLog {
     public void adoptProducers(ProducerSnapshot snapshot) {
         Invariant.check(producers.isEmpty() && snapshot.offset() == extent.end(), "producers must fit an empty log");
         producers.adopt(snapshot);
-writeStartSnapshot(snapshot);
+        writeStartSnapshot(snapshot);
         requestCheckpoint();
     }
 
@@ -441,8 +441,9 @@ writeStartSnapshot(snapshot);
         if (count == 0) return 0;
         List<Segment> removed = segments.all().subList(0, count);
         if (count == segments.all().size()) segments.roll();
-        if (uploaded != null) writeStartSnapshot(producers.before(removed.getLast().nextOffset()));
-// The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
+        if (uploaded != null)
+            writeStartSnapshot(producers.before(removed.getLast().nextOffset()));
+        // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
         advanceStartPast(removed);
         segments.dropOldest(count);
         publish();
@@ -458,18 +459,22 @@ writeStartSnapshot(snapshot);
     }
 
     /// A failure must not stop the deletion, which may be what frees a full disk.
-private void writeStartSnapshot(ProducerSnapshot snapshot) {
-if (snapshot.entries().isEmpty()) return;
-try {
-new StartSnapshot(context.files()).write(snapshot);
-context.files().directory().sync();
-} catch (IOException e) {
-context.services().reportFsyncFailure(e);
-LOG.atWarn().addKeyValue("partition", id()).setCause(e).log("could not write the producer state; after a crash, a retry of an old batch may be written twice");
-}
-}
+    private void writeStartSnapshot(ProducerSnapshot snapshot) {
+        if (snapshot.entries().isEmpty()) return;
+        try {
+            new StartSnapshot(context.files()).write(snapshot);
+            context.files().directory().sync();
+        } catch (IOException e) {
+            context.services().reportFsyncFailure(e);
+            LOG.atWarn()
+                    .addKeyValue("partition", id())
+                    .setCause(e)
+                    .log(
+                            "could not write the producer state; after a crash, a retry of an old batch may be written twice");
+        }
+    }
 
-private void advanceStartPast(List<Segment> removed) {
+    private void advanceStartPast(List<Segment> removed) {
         long newStartOffset = removed.getLast().nextOffset();
         try {
             advanceStartOffset(newStartOffset);
@@ -508,9 +513,9 @@ private void advanceStartPast(List<Segment> removed) {
                 .addKeyValue("endOffset", extent.end())
                 .log("log truncated");
         try {
-if (newEndOffset < extent.start()) new StartSnapshot(context.files()).delete();
-beforeTruncation();
-extent.onTruncated(segments.truncateTo(newEndOffset));
+            if (newEndOffset < extent.start()) new StartSnapshot(context.files()).delete();
+            beforeTruncation();
+            extent.onTruncated(segments.truncateTo(newEndOffset));
             afterTruncation();
         } catch (IOException | LogDamaged e) {
             throw broken("truncation of " + id() + " failed", e);
@@ -544,9 +549,9 @@ extent.onTruncated(segments.truncateTo(newEndOffset));
                 .addKeyValue("toOffset", offset)
                 .log("log emptied; it restarts at a new offset");
         try {
-new StartSnapshot(context.files()).delete();
-beforeTruncation();
-// Written before the files are deleted, so that recovery treats everything below it as deleted.
+            new StartSnapshot(context.files()).delete();
+            beforeTruncation();
+            // Written before the files are deleted, so that recovery treats everything below it as deleted.
             OffsetCheckpoints.of(context.files()).writeStartOffset(offset);
             segments.clear();
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.chronik.log;
 
-import org.apache.kafka.common.compress.Compression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -383,21 +383,24 @@ class SegmentedLogTest {
     }
 
     @Test
-void theLargestTimestampIsNotThatOfADeletedRecord() throws IOException {
-// Given
-PartitionLog log = logs.open(LogSettings.defaults());
-append(log, MemoryRecords.withRecords(Compression.NONE, Batches.record(9000, "k", "deleted"), Batches.record(2000, "k", "max")));
-append(log, Batches.of(1000, "a"));
+    void theLargestTimestampIsNotThatOfADeletedRecord() throws IOException {
+        // Given
+        PartitionLog log = logs.open(LogSettings.defaults());
+        append(
+                log,
+                MemoryRecords.withRecords(
+                        Compression.NONE, Batches.record(9000, "k", "deleted"), Batches.record(2000, "k", "max")));
+        append(log, Batches.of(1000, "a"));
 
-// When
-log.advanceStartOffset(1);
+        // When
+        log.advanceStartOffset(1);
 
-// Then
-assertThat(log.view().maxTimestamp(3)).contains(new LogView.TimestampAndOffset(2000, 1, 1));
-}
+        // Then
+        assertThat(log.view().maxTimestamp(3)).contains(new LogView.TimestampAndOffset(2000, 1, 1));
+    }
 
-@Test
-void aProducerGoesOnWhenItsLastBatchIsGoneAndInNoCheckpoint() throws IOException {
+    @Test
+    void aProducerGoesOnWhenItsLastBatchIsGoneAndInNoCheckpoint() throws IOException {
         // Given: the checkpoint has its first batch, and the next one can't be written.
         SimulatedDisk disk = new SimulatedDisk();
         TestLogs simulated = new TestLogs(disk, Path.of("/data"));

@@ -1,17 +1,18 @@
 package io.chronik.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
-import java.io.IOException;
+import io.chronik.log.batch.AppendResult.Duplicate;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.config.LogSettings;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import java.nio.file.Path;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.chronik.log.cleaner.Uploaded;
-import io.chronik.log.batch.AppendResult.Duplicate;
-import io.chronik.log.PartitionLog.Origin;
 
 /// A tiered log keeps knowing the producers whose batches it has only in the object store.
 class TieredProducersTest {
@@ -77,10 +78,10 @@ class TieredProducersTest {
     }
 
     private static AppendResult append(PartitionLog log, MemoryRecords records) {
-return log.appendAsLeader(records, 1, Origin.CLIENT, NOW_MS);
-}
+        return log.appendAsLeader(records, 1, Origin.CLIENT, NOW_MS);
+    }
 
-private static MemoryRecords retried() {
+    private static MemoryRecords retried() {
         return Batches.idempotent(9, 0, 0, "a");
     }
 }

@@ -329,8 +329,8 @@ final class Leading implements ReplicaRole {
         }
         boolean inside = position.fetchOffset() >= log.startOffset() && position.fetchOffset() <= log.endOffset();
         boolean skipsRecords = view.remote().isServed()
-&& (position.fetchOffset() < log.startOffset() || mayDivergeBelowStart(position, view));
-if (inside && !skipsRecords) return Optional.empty();
+                && (position.fetchOffset() < log.startOffset() || mayDivergeBelowStart(position, view));
+        if (inside && !skipsRecords) return Optional.empty();
         return Optional.of(new FollowerCheck.OutOfRange(
                 log.startOffset(),
                 log.endOffset(),
@@ -338,15 +338,17 @@ if (inside && !skipsRecords) return Optional.empty();
     }
 
     /// Whether the follower's log ends at the local start, in an epoch that this log can no longer confirm. Its last
-/// batches may never have been committed, and as a leader it would acknowledge their retries without writing them.
-private static boolean mayDivergeBelowStart(FollowerPosition position, PartitionView view) {
-int epoch = position.lastFetchedEpoch();
-if (epoch < 0 || position.fetchOffset() != view.log().startOffset()) return false;
-if (position.fetchOffset() == view.remote().endOffset() && epoch == view.remote().lastEpoch()) return false;
-return view.log().epochs().starts().stream().noneMatch(start -> start.epoch() == epoch);
-}
+    /// batches may never have been committed, and as a leader it would acknowledge their retries without writing
+    /// them.
+    private static boolean mayDivergeBelowStart(FollowerPosition position, PartitionView view) {
+        int epoch = position.lastFetchedEpoch();
+        if (epoch < 0 || position.fetchOffset() != view.log().startOffset()) return false;
+        if (position.fetchOffset() == view.remote().endOffset()
+                && epoch == view.remote().lastEpoch()) return false;
+        return view.log().epochs().starts().stream().noneMatch(start -> start.epoch() == epoch);
+    }
 
-private static Optional<FollowerCheck> rejected(Errors error) {
+    private static Optional<FollowerCheck> rejected(Errors error) {
         return Optional.of(new FollowerCheck.Rejected(error));
     }
 

@@ -201,30 +201,30 @@ class TieredPartitionTest extends OneReplica {
     }
 
     @Test
-void aFollowerThatDivergedBelowTheLocalStartForgetsItsUncommittedBatch() {
-// Given
-Partition deposed = open(TIERED, 1);
-deposed.assign(led(SELF, 1, 1, SELF, OTHER));
-write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
-deposed.assign(led(OTHER, 2, 2, OTHER));
-tiered.assign(elected(2, -1));
-write(tiered, Batches.of(100, "committed"));
-tiered.assignRemote(served(0, 1, 2));
-tiered.deleteOldSegments();
+    void aFollowerThatDivergedBelowTheLocalStartForgetsItsUncommittedBatch() {
+        // Given
+        Partition deposed = open(TIERED, 1);
+        deposed.assign(led(SELF, 1, 1, SELF, OTHER));
+        write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
+        deposed.assign(led(OTHER, 2, 2, OTHER));
+        tiered.assign(elected(2, -1));
+        write(tiered, Batches.of(100, "committed"));
+        tiered.assignRemote(served(0, 1, 2));
+        tiered.deleteOldSegments();
 
-// When
-var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0));
-deposed.onFetched(new FetchResult.OutOfRange(
-peers.lastPoint().fetchId(), rejection.startOffset(), rejection.endOffset(), rejection.producers()));
-deposed.assign(elected(3, -1));
-write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
+        // When
+        var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0));
+        deposed.onFetched(new FetchResult.OutOfRange(
+                peers.lastPoint().fetchId(), rejection.startOffset(), rejection.endOffset(), rejection.producers()));
+        deposed.assign(elected(3, -1));
+        write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
 
-// Then
-assertThat(((AppendOutcome.Committed) answers.getLast()).baseOffset()).isEqualTo(1);
-}
+        // Then
+        assertThat(((AppendOutcome.Committed) answers.getLast()).baseOffset()).isEqualTo(1);
+    }
 
-@Test
-void aLeaderThatMustLoadTakesNoClients() {
+    @Test
+    void aLeaderThatMustLoadTakesNoClients() {
         partition.assignRemote(new RemotePart(1, false, true, 0, 1, 0, -1, List.of(), false, PartitionView::log));
         partition.assign(elected(1, -1));
 

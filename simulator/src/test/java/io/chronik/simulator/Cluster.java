@@ -1,6 +1,8 @@
 package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.SimulatedTopics.OfCoordinator;
@@ -34,6 +36,7 @@ public final class Cluster {
     private static final int GROUPS_PERCENT = Integer.getInteger("sim.groups.percent", 20);
 
     private static final int TRANSACTIONS_PERCENT = Integer.getInteger("sim.transactions.percent", 20);
+    private static final int TIERED_TRANSACTIONS_PERCENT = 35;
 
     private final VirtualTime time = new VirtualTime();
     private final EventDigest digest = new EventDigest();
@@ -49,6 +52,7 @@ public final class Cluster {
     private final SimulatedTransactions transactions;
     private final Map<String, String> traced = new TreeMap<>();
     private final List<Consumer<ClusterImage>> commitListeners = new ArrayList<>();
+    private final List<Consumer<Replica>> replicaListeners = new ArrayList<>();
     private Workload workload = Workload.PLAIN;
     private ClientApis.Extra extraApis = ClientApis.Extra.NONE;
     private long connections;
@@ -65,7 +69,9 @@ public final class Cluster {
         /// Has more topics, none of them on its last node, and automatic moves.
         GROWING,
         /// Has the topics that a share group needs, and no consumer groups.
-        QUEUE
+        QUEUE,
+        /// Has one or two topics that can be tiered, no consumer groups, and transactions more often.
+        TIERED
     }
 
     Cluster(long seed) {
@@ -76,26 +82,31 @@ public final class Cluster {
         boolean mirror = kind == Kind.MIRROR;
         boolean grows = kind == Kind.GROWING;
         boolean queue = kind == Kind.QUEUE;
+        boolean tiered = kind == Kind.TIERED;
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"));
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
         int nodeCount = (int) chance.between(grows ? 4 : 3, 5);
         SeededRandom ofGroups = new SeededRandom(seed, "groups");
-        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror && !queue;
+        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror && !queue && !tiered;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
+        int transactionsPercent = tiered ? TIERED_TRANSACTIONS_PERCENT : TRANSACTIONS_PERCENT;
         int stateCount =
-                ofTransactions.percent(TRANSACTIONS_PERCENT) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
-        if (stateCount > 0 && !hasGroups && !queue && ofTransactions.percent(60)) offsetsCount = 1;
+                ofTransactions.percent(transactionsPercent) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
+        if (stateCount > 0 && !hasGroups && !queue && !tiered && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
+                queue || tiered,
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
+        if (tiered)
+            topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
         if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
@@ -142,6 +153,11 @@ public final class Cluster {
         commitListeners.add(listener);
     }
 
+    /// `listener` gets a replica after each event that has changed its view, once the [Oracle] has seen it.
+    public void addReplicaListener(Consumer<Replica> listener) {
+        replicaListeners.add(listener);
+    }
+
     /// On a lane of a replica of `node`.
     void afterEvent(SimulatedNode node) {
         node.running().ifPresent(running -> running.forEachChanged(replica -> afterEvent(node, replica)));
@@ -159,6 +175,7 @@ public final class Cluster {
                 view.leaderEpoch());
         if (TRACE) traceChange(replica, view);
         oracle.afterEvent(replica);
+        for (Consumer<Replica> listener : replicaListeners) listener.accept(replica);
     }
 
     private void traceChange(Replica replica, PartitionView view) {

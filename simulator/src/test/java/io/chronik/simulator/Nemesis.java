@@ -24,6 +24,10 @@ final class Nemesis {
     }
 
     void start() {
+        start(this::deleteRecords);
+    }
+
+    void start(Runnable deleteRecords) {
         Faults faults = cluster.faults();
         every(faults.killMs(), () -> crash(chance.pick(cluster.nodes()), false));
         every(faults.powerCutMs(), () -> crash(chance.pick(cluster.nodes()), true));
@@ -40,7 +44,7 @@ final class Nemesis {
         every(faults.controllerChangeMs(), () -> cluster.quorum().elect());
         every(faults.reassignMs(), this::reassign);
         every(faults.configureMs(), () -> operator.configure(anyPartition()));
-        every(faults.deleteRecordsMs(), this::deleteRecords);
+        every(faults.deleteRecordsMs(), deleteRecords);
     }
 
     private void every(int periodMs, Runnable fault) {

@@ -285,6 +285,7 @@ public final class SimulatedNode {
                     MAX_LAG_MS,
                     MemoryPool::unlimited);
             this.clientApis = cluster.topics().hasCoordinators()
+                            || !cluster.extraApis().equals(ClientApis.Extra.NONE)
                     ? ClientApis.of(
                             id, this, member.metadata(registry), registry, cluster.topics(), cluster.extraApis())
                     : ClientApis.none();

@@ -61,7 +61,13 @@ public final class SimulatedTopics implements TopicSettingsSource {
     private final Map<Setting, Integer> numbers = new HashMap<>();
 
     private boolean hasMirror;
+    private Adjustment adjustment = (_, _, plain) -> plain;
     private ClusterImage settingsOf = ClusterImage.EMPTY;
+
+    /// Changes the settings of a topic that clients write to.
+    public interface Adjustment {
+        LogSettings apply(ClusterImage image, int index, LogSettings plain);
+    }
 
     private record Setting(String topic, String name) {}
 
@@ -87,11 +93,12 @@ public final class SimulatedTopics implements TopicSettingsSource {
             SeededRandom chance,
             int nodeCount,
             int extraTopics,
+            boolean fewTopics,
             OfCoordinator offsets,
             OfCoordinator state,
             List<OfCoordinator> ofQueue) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
-        this.dataCount = ofQueue.isEmpty() ? (int) chance.between(1, 3) + extraTopics : chance.percent(75) ? 1 : 2;
+        this.dataCount = fewTopics ? (chance.percent(75) ? 1 : 2) : (int) chance.between(1, 3) + extraTopics;
         this.offsets = offsets;
         this.state = state;
         others.addAll(List.of(offsets, state));
@@ -152,6 +159,11 @@ public final class SimulatedTopics implements TopicSettingsSource {
     void addMirror() {
         hasMirror = true;
         bootstrap.addAll(0, SimulatedLink.bootstrap(id(SimulatedLink.PARTITION)));
+    }
+
+    /// Before the nodes start.
+    public void adjustSettings(Adjustment next) {
+        adjustment = next;
     }
 
     /// Also after its promotion.
@@ -278,8 +290,12 @@ public final class SimulatedTopics implements TopicSettingsSource {
         SegmentSettings segment = d.segment();
         int segmentBytes = number(image, topic, SEGMENT_BYTES) / SCALE;
         boolean ofCoordinator = Topic.isInternal(topic);
-        return d.withSegment(
+        LogSettings plain = d.withSegment(
                         new SegmentSettings(segmentBytes, segment.indexBytes(), 200, segment.ms(), segment.jitterMs()))
                 .withMessage(ofCoordinator ? d.message().withMaxBytes(COORDINATORS_MESSAGE_BYTES) : d.message());
+        for (int index = 0; index < dataCount; index++) {
+            if (topic.equals(name(index))) return adjustment.apply(image, index, plain);
+        }
+        return plain;
     }
 }

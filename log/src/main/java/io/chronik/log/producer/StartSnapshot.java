@@ -1,11 +1,12 @@
 package io.chronik.log.producer;
 
-import io.chronik.log.segment.HeaderReplay;
-import java.io.IOException;
-import io.chronik.log.segment.LogFiles;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.segment.HeaderReplay;
+import io.chronik.log.segment.LogFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
 /// The producer state at the first local offset of a tiered log, in the format of [ProducerSnapshot].
 ///
 /// The checkpoint's snapshot is written in the background, and a truncation deletes it. An untiered log can then

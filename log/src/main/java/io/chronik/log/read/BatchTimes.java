@@ -29,19 +29,20 @@ public final class BatchTimes {
             }
         }
         return Optional.empty();
-}
+    }
 
-/// The largest timestamp of the records from `startOffset` on. The header's can belong to a deleted record.
-public static long maxTimestamp(ByteBuffer batches, int at, long startOffset) throws IOException {
-long baseOffset = BatchHeader.baseOffset(batches, at);
-if (baseOffset >= startOffset || BatchHeader.isLogAppendTime(batches, at)) return BatchHeader.maxTimestamp(batches, at);
-long max = -1;
-try (RecordCursor cursor = RecordCursor.over(batches, at, RecordCursor.Caps.NONE)) {
-for (int left = BatchHeader.recordCount(batches, at); left > 0; left--) {
-cursor.next();
-if (baseOffset + cursor.offsetDelta() >= startOffset) max = Math.max(max, cursor.timestamp());
-}
-}
-return max;
-}
+    /// The largest timestamp of the records from `startOffset` on. The header's can belong to a deleted record.
+    public static long maxTimestamp(ByteBuffer batches, int at, long startOffset) throws IOException {
+        long baseOffset = BatchHeader.baseOffset(batches, at);
+        if (baseOffset >= startOffset || BatchHeader.isLogAppendTime(batches, at))
+            return BatchHeader.maxTimestamp(batches, at);
+        long max = -1;
+        try (RecordCursor cursor = RecordCursor.over(batches, at, RecordCursor.Caps.NONE)) {
+            for (int left = BatchHeader.recordCount(batches, at); left > 0; left--) {
+                cursor.next();
+                if (baseOffset + cursor.offsetDelta() >= startOffset) max = Math.max(max, cursor.timestamp());
+            }
+        }
+        return max;
+    }
 }

@@ -86,10 +86,10 @@ final class TimeLookup {
                 int at = reader.at(position);
                 if (BatchHeader.baseOffset(reader.window(), at) >= limitOffset) break;
                 if (BatchHeader.baseOffset(reader.window(), at) >= state.startOffset()) {
-max = Math.max(max, BatchHeader.maxTimestamp(reader.window(), at));
-} else if (BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
-max = Math.max(max, BatchTimes.maxTimestamp(batchAt(reader, position), 0, state.startOffset()));
-}
+                    max = Math.max(max, BatchHeader.maxTimestamp(reader.window(), at));
+                } else if (BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
+                    max = Math.max(max, BatchTimes.maxTimestamp(batchAt(reader, position), 0, state.startOffset()));
+                }
                 position = reader.behindDamage(position + reader.sizeAt(position));
             }
         }
@@ -98,11 +98,11 @@ max = Math.max(max, BatchTimes.maxTimestamp(batchAt(reader, position), 0, state.
 
     private Optional<TimestampAndOffset> firstIn(SegmentReader reader, int position, long timestampMs)
             throws IOException {
-return BatchTimes.firstAtOrAfter(batchAt(reader, position), 0, timestampMs, state.startOffset(), limitOffset);
-}
+        return BatchTimes.firstAtOrAfter(batchAt(reader, position), 0, timestampMs, state.startOffset(), limitOffset);
+    }
 
-private static ByteBuffer batchAt(SegmentReader reader, int position) throws IOException {
-ByteBuffer batch = ByteBuffer.allocate(reader.sizeAt(position));
+    private static ByteBuffer batchAt(SegmentReader reader, int position) throws IOException {
+        ByteBuffer batch = ByteBuffer.allocate(reader.sizeAt(position));
         reader.file().read(batch, position);
         batch.flip();
         if (!BatchHeader.hasValidCrc(batch, 0)) {

@@ -1,6 +1,5 @@
 package io.chronik.log.recovery;
 
-import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
@@ -9,6 +8,7 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
@@ -114,10 +114,10 @@ public final class LogRecovery {
     private LeaderEpochHistory replay(List<Segment> segments, long startOffset, long endOffset, CheckpointedState known)
             throws IOException {
         HeaderReplay log = new HeaderReplay(segments, files);
-ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
-ProducerSnapshot snapshot = new StartSnapshot(files).orElse(checkpointed, log, endOffset);
-producers.restore(snapshot, log, endOffset);
-long producersFrom = snapshot.offset();
+        ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
+        ProducerSnapshot snapshot = new StartSnapshot(files).orElse(checkpointed, log, endOffset);
+        producers.restore(snapshot, log, endOffset);
+        long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
         long epochsFrom = written.isPresent() ? checkpoint.get().recoveryPoint() : startOffset;

@@ -5,6 +5,7 @@ import io.chronik.simulator.BalancingSimulation;
 import io.chronik.simulator.LinkSimulation;
 import io.chronik.simulator.QueueSimulation;
 import io.chronik.simulator.Simulation;
+import io.chronik.simulator.TierSimulation;
 import io.chronik.simulator.TrashSimulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,6 +64,11 @@ final class MutantCode extends ClassLoader {
     /// The same in the simulation of a queue.
     Optional<String> runQueue(long seed) {
         return run(QueueSimulation.class.getName(), seed);
+    }
+
+    /// The same in the simulation of tiered storage.
+    Optional<String> runTiers(long seed) {
+        return run(TierSimulation.class.getName(), seed);
     }
 
     /// The same in the crash simulation of `log`.

@@ -119,7 +119,7 @@ final class Mutants {
                 new Mutant(
                         "a cut forgets producers",
                         "ProducerStates",
-                        "if (since) onAppended(buffer, at, nowMs);",
+                        "log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));",
                         "",
                         List.of(20L)),
                 new Mutant(

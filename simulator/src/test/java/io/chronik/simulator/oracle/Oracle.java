@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 public final class Oracle {
     private final Cluster cluster;
     private final TransactionOracle transactions;
-    private boolean inherited;
+    private boolean hasLosses;
+    private boolean allowsUnclean;
     private final Map<Integer, OfPartition> partitions = new TreeMap<>();
 
     private final List<BatchListener> batchListeners = new ArrayList<>();
@@ -67,6 +68,8 @@ public final class Oracle {
 
         /// Consumed by somebody: may have been deleted.
         long startOffset;
+        /// An unclean election has lost committed data, so the invariants no longer hold.
+        boolean isUnclean;
 
         OfPartition(int index) {
             this.index = index;
@@ -92,6 +95,11 @@ public final class Oracle {
         batchListeners.add(listener);
     }
 
+    /// From now on, an unclean election ends the checks of its partition and those of transactions.
+    public void allowUncleanElections() {
+        allowsUnclean = true;
+    }
+
     private OfPartition of(int partition) {
         return partitions.computeIfAbsent(partition, OfPartition::new);
     }
@@ -114,12 +122,13 @@ public final class Oracle {
                 .forEach(partition.committed::add);
         read(log, log.startOffset(), log.endOffset()).forEach(partition.committed::add);
         partition.startOffset = log.startOffset();
-        inherited = true;
+        hasLosses = true;
     }
 
     // ---- After events ----
 
     public void onOpened(TopicIdPartition id, long highWatermark) {
+        if (of(cluster.topics().index(id)).isUnclean) return;
         check(
                 highWatermark <= of(cluster.topics().index(id)).committed.endOffset(),
                 "%s opens with high watermark %d, and nobody has committed that",
@@ -134,6 +143,7 @@ public final class Oracle {
     public void afterEvent(Replica replica) {
         PartitionView view = replica.partition().view();
         OfPartition partition = of(replica.partitionIndex());
+        if (partition.isUnclean) return;
         if (view.leading()) {
             String self = replica.node().id() + "/" + replica.incarnation();
             String other = partition.leaders.putIfAbsent(view.leaderEpoch(), self);
@@ -156,7 +166,7 @@ public final class Oracle {
     }
 
     private boolean hasTransactions() {
-        return cluster.topics().stateCount() > 0 && !inherited;
+        return cluster.topics().stateCount() > 0 && !hasLosses;
     }
 
     /// Who says where the log ends says no less than any leader before has.
@@ -252,6 +262,9 @@ public final class Oracle {
                 state,
                 old);
         OfPartition partition = of(index);
+        partition.isUnclean = allowsUnclean && state.uncleanEpoch() != PartitionImage.NEVER;
+        hasLosses |= partition.isUnclean;
+        if (partition.isUnclean) return;
         List<Integer> joined = state.isr().stream()
                 .filter(member -> !old.isr().contains(member))
                 .toList();
@@ -263,6 +276,7 @@ public final class Oracle {
     public void onPosition(Partition leader, int node, FetchPoint position) {
         if (!leader.view().leading() || leader.view().leaderEpoch() != position.leaderEpoch()) return;
         OfPartition partition = of(cluster.topics().index(leader.id()));
+        if (partition.isUnclean) return;
         List<Batch> committed = partition.committed.all();
         int end = partition.committed.indexFrom(position.fetchOffset());
         int begin = Math.max(0, end - 3);
@@ -283,6 +297,7 @@ public final class Oracle {
 
     public void onAck(Replica leader, SimulatedClient.Sent sent, long baseOffset) {
         OfPartition partition = of(leader.partitionIndex());
+        if (partition.isUnclean) return;
         PartitionImage state = state(partition);
         // The view may not have been looked at since the event that led here.
         PartitionView view = leader.partition().view();
@@ -409,6 +424,13 @@ public final class Oracle {
                         replica,
                         batch);
             }
+        }
+    }
+
+    /// The part of [#atEnd] that holds even while the metadata and the logs keep changing.
+    public void checkProducers() {
+        for (int index = 0; index < cluster.topics().dataCount(); index++) {
+            if (!of(index).isUnclean) checkProducers(of(index));
         }
     }
 

@@ -1,0 +1,64 @@
+package io.chronik.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.chronik.simulator.tiers.Situation;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/// Runs `-Dsim.tier.seeds` seeds from `-Dsim.tier.first` on, or only the one in `-Dsim.seed`.
+class TierSimulationTest {
+    private static final int SEEDS = Integer.getInteger("sim.tier.seeds", Integer.getInteger("sim.seeds", 1_000) / 5);
+    private static final int SEEDS_FOR_ALL_SITUATIONS = 200;
+    private static final int MAX_REPORTED = 10;
+
+    @Test
+    void aTieredTopicAnswersAsItsUntieredTwinUnderEverySeed() {
+        // Given
+        long first = Long.getLong("sim.seed", Long.getLong("sim.tier.first", 0));
+        int count = System.getProperty("sim.seed") == null ? SEEDS : 1;
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
+        Set<Situation> situations = ConcurrentHashMap.newKeySet();
+
+        // When
+        LongStream.range(first, first + count).parallel().forEach(seed -> {
+            try {
+                if (failures.size() < MAX_REPORTED)
+                    situations.addAll(TierSimulation.run(seed).situations());
+            } catch (AssertionError e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        });
+
+        // Then
+        assertThat(failures).isEmpty();
+        System.out.printf("%d tier seeds from %d passed%n", count, first);
+        if (count >= SEEDS_FOR_ALL_SITUATIONS) assertThat(situations).containsExactlyInAnyOrder(Situation.values());
+    }
+
+    @Test
+    void theLargestTimestampIsFoundWhenTheLogStartsInsideItsBatch() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(46));
+    }
+
+    @Test
+    void producerStateSurvivesAPowerLossAfterALocalDeletion() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(540));
+    }
+
+    @Test
+    void aFollowerThatDivergedBelowTheLocalStartAcknowledgesNoLostBatch() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(972));
+    }
+
+    @Test
+    void aSeedRunsTheSameWayEveryTime() {
+        for (long seed = 0; seed < 4; seed++)
+            assertThat(TierSimulation.run(seed)).isEqualTo(TierSimulation.run(seed));
+    }
+}

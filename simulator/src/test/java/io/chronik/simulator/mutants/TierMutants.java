@@ -1,0 +1,101 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Deliberate bugs in tiered storage, which its simulation must detect. To search for seeds that do, run
+/// `TierMutants FIRST_SEED COUNT [NAME]`.
+final class TierMutants {
+    private TierMutants() {}
+
+    static final List<Mutant> ALL = List.of(
+            mutant(
+                    "local retention does not wait for the upload",
+                    "LocalRetention",
+                    "Math.min(highWatermark, uploaded.endOffset())",
+                    "highWatermark",
+                    0L),
+            mutant(
+                    "a deposed leader commits its upload",
+                    "CopyCommit",
+                    "return state.leader() == change.leader && state.leaderEpoch() == change.leaderEpoch;",
+                    "return true;",
+                    1L),
+            mutant(
+                    "records of open transactions are uploaded",
+                    "Planner",
+                    "this.stableEnd = now.view().lastStableOffset();",
+                    "this.stableEnd = now.view().highWatermark();",
+                    0L),
+            mutant(
+                    "an upload forgets the transactions that were open before it",
+                    "Upload",
+                    "open = base.open();",
+                    "open = List.of();",
+                    1L),
+            mutant(
+                    "a remote read misses abort markers in later objects",
+                    "TieredLog",
+                    " && segment.openFrom() >= toOffset) return true;",
+                    ") return true;",
+                    0L),
+            mutant(
+                    "offsets between the copy and the local log are skipped",
+                    "TieredLog",
+                    "if (fromOffset >= remote.endOffset()) throw context.poll().later();",
+                    "if (fromOffset >= remote.endOffset()) return new ReadResult.OutOfRange(localStartOffset, endOffset());",
+                    7L),
+            mutant(
+                    "a lookup by timestamp finds deleted records",
+                    "RemoteTimeLookup",
+                    "timestampMs, startOffset, endOffset);",
+                    "timestampMs, 0, endOffset);",
+                    5L),
+            mutant(
+                    "the checksum of a downloaded block is not verified",
+                    "BlockCache",
+                    "index == null && !part.block().matches(ByteBuffer.wrap(bytes))",
+                    "bytes.length == 0",
+                    10L),
+            mutant(
+                    "the collector does not mark the pages of a manifest",
+                    "Marks",
+                    "if (!mark(page, start) && skipKnown) return Steps.done();",
+                    "",
+                    10L),
+            mutant(
+                    "the collector deletes objects of the generations that can still be committed",
+                    "Collector",
+                    "key.generation() > generation - 2 || marks.isUsed(key)) return false;",
+                    "marks.isUsed(key)) return false; if (key.generation() > generation - 2) return true;",
+                    3L),
+            mutant(
+                    "a replica that copies only the tail gets no producer state",
+                    "Following",
+                    "range.producers().ifPresent(replica.log::adoptProducers);",
+                    "",
+                    56L),
+            mutant(
+                    "an unclean leader does not continue the copy",
+                    "Partition",
+                    "RemoteContinuation.alignLog(replica);",
+                    ""));
+
+    public static void main(String[] args) {
+        long first = Long.parseLong(args[0]);
+        for (Mutant mutant : ALL) {
+            if (args.length > 2 && !mutant.name().matches(".*(" + args[2] + ").*")) continue;
+            System.out.println(mutant);
+            MutantCode code = MutantCode.of(mutant);
+            int found = 0;
+            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 1; seed++) {
+                Optional<String> failure = code.runTiers(seed);
+                if (failure.isEmpty()) continue;
+                found++;
+                System.out.println("    " + failure.get().lines().findFirst().orElse(""));
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.chronik.simulator.tiers;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.log.config.LogSettings;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.simulator.ClientApis;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Replica;
+import io.chronik.simulator.SimulatedNode;
+import io.chronik.simulator.environment.SeededRandom;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/// The object store of a cluster, the production code that uses it in each process, and those who check it.
+public final class SimulatedTiers {
+    private static final int UNCLEAN_PERCENT = 25;
+
+    private final Cluster cluster;
+    private final SeededRandom chance;
+    private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
+    private final SimulatedBucket bucket;
+    private final TierOracle oracle;
+    private final TierOperator operator;
+    private final TierSizes sizes;
+    private final List<PartitionModel> models = new ArrayList<>();
+    private final List<TwinConsumer> consumers = new ArrayList<>();
+    private final List<RetryingProducer> producers = new ArrayList<>();
+    /// By node.
+    private final Map<Integer, TierProcess> processes = new TreeMap<>();
+    /// By replica: how far the last read has come.
+    private final Map<String, Long> positions = new TreeMap<>();
+
+    public SimulatedTiers(Cluster cluster, long seed) {
+        this.cluster = cluster;
+        this.chance = new SeededRandom(seed, "tiers");
+        this.sizes = TierSizes.of(chance);
+        this.bucket = new SimulatedBucket(cluster, new SeededRandom(seed, "bucket"), situations);
+        for (int index = 0; index < cluster.topics().dataCount(); index++) {
+            PartitionModel model = new PartitionModel(TopicRules.of(chance));
+            SeededRandom ofClients = new SeededRandom(seed, "tier clients " + index);
+            models.add(model);
+            consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, false));
+            consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, true));
+            producers.add(new RetryingProducer(cluster, ofClients, index, model, situations));
+        }
+        this.oracle = new TierOracle(cluster, bucket, models, situations);
+        this.operator = new TierOperator(cluster, new SeededRandom(seed, "tier operator"), this);
+        cluster.use(new TierWorkload(cluster, new SeededRandom(seed, "timestamps")), this::install);
+        cluster.topics().adjustSettings(this::logSettings);
+        cluster.addCommitListener(image -> cluster.time().failOn(() -> oracle.onCommitted(image)));
+        cluster.addReplicaListener(this::afterEvent);
+        cluster.oracle().addListener((index, batch) -> {
+            if (cluster.topics().isData(index)) models.get(index).twin().add(batch);
+        });
+    }
+
+    private Map<ApiKeys, ApiHandler> install(ClientApis.Context node) {
+        SeededRandom ofProcess = new SeededRandom(chance.random().nextLong(), "tier process");
+        ObjectStore store = bucket.clientOf(node.nodeId(), node.process(), oracle);
+        TierProcess process = new TierProcess(cluster, node, store, sizes, ofProcess);
+        processes.put(node.nodeId(), process);
+        return Map.of(ApiKeys.DESCRIBE_CLUSTER, process::onForwarded);
+    }
+
+    private LogSettings logSettings(ClusterImage image, int index, LogSettings plain) {
+        TopicRules rules = models.get(index).rules();
+        boolean enabled = TierOperator.isEnabled(image, cluster.topics().name(index));
+        return plain.withRetention(new LogSettings.RetentionSettings(true, rules.retentionMs(), rules.retentionBytes()))
+                .withTiering(
+                        enabled
+                                ? new LogSettings.TieringSettings(true, rules.localMs(), rules.localBytes())
+                                : LogSettings.TieringSettings.OFF);
+    }
+
+    private void afterEvent(Replica replica) {
+        if (!cluster.topics().isData(replica.partitionIndex())) return;
+        oracle.afterEvent(replica);
+        PartitionView view = replica.partition().view();
+        boolean hasDropped = view.startOffset() < view.log().startOffset();
+        if (hasDropped && processOf(replica.node()).isDiskFilling()) situations.add(Situation.DISK_PRESSURE);
+    }
+
+    public void start() {
+        cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
+        bucket.start();
+        if (chance.percent(UNCLEAN_PERCENT)) new ForcedElection(cluster, chance).start();
+        operator.start();
+        consumers.forEach(TwinConsumer::start);
+        producers.forEach(RetryingProducer::start);
+    }
+
+    public void stopClients() {
+        consumers.forEach(TwinConsumer::stop);
+        producers.forEach(RetryingProducer::stop);
+    }
+
+    /// Producers can be stuck after an unclean election, as in Kafka.
+    public boolean hasLostRecords() {
+        return models.get(ForcedElection.PARTITION).isUnclean();
+    }
+
+    public TierOperator operator() {
+        return operator;
+    }
+
+    public Set<Situation> situations() {
+        return situations;
+    }
+
+    public Optional<String> anyUnfinishedCopy() {
+        return oracle.anyUnfinishedCopy(sizes.backsUp());
+    }
+
+    public Optional<String> anyGarbage() {
+        return bucket.isSettled() ? oracle.anyGarbage() : Optional.of("a request in flight");
+    }
+
+    /// Has every replica read on towards the end of its log. Returns one that is not there yet, if any.
+    public Optional<String> anyUnreadReplica() {
+        Optional<String> unread = Optional.empty();
+        for (int index = 0; index < models.size(); index++) {
+            for (int node : cluster.topics().partition(cluster.image(), index).isr()) {
+                Replica replica = cluster.node(node)
+                        .running()
+                        .orElseThrow()
+                        .replica(index)
+                        .orElse(null);
+                if (replica == null || !models.get(index).isServedBy(replica)) return Optional.of("node " + node);
+                long position = oracle.readOn(replica, positions.getOrDefault(replica.toString(), 0L));
+                positions.put(replica.toString(), position);
+                if (position < models.get(index).twin().lastStableOffset(position))
+                    unread = Optional.of(replica + " at " + position);
+            }
+        }
+        return unread;
+    }
+
+    TierOracle oracle() {
+        return oracle;
+    }
+
+    PartitionModel model(int index) {
+        return models.get(index);
+    }
+
+    TierProcess processOf(SimulatedNode node) {
+        return requireNonNull(processes.get(node.id()));
+    }
+}

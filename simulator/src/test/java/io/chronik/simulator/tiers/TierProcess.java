@@ -1,0 +1,146 @@
+package io.chronik.simulator.tiers;
+
+import io.chronik.log.LogStore;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.config.TieringConfig;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.replication.Partition;
+import io.chronik.replication.RemotePart;
+import io.chronik.replication.WallClock;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.partitions.RemoteStorage;
+import io.chronik.simulator.ClientApis;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.tiers.collect.BackupRoots;
+import io.chronik.tiers.collect.ClaimChanges;
+import io.chronik.tiers.collect.Collector;
+import io.chronik.tiers.collect.StoreOwnership;
+import io.chronik.tiers.copy.Copier;
+import io.chronik.tiers.copy.CopyCommit;
+import io.chronik.tiers.copy.CopyConfig;
+import io.chronik.tiers.copy.CopySettings;
+import io.chronik.tiers.copy.TopicCopySettings;
+import io.chronik.tiers.read.RemoteReads;
+import io.chronik.tiers.store.Manifests;
+import io.chronik.tiers.store.Stores;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// The production code for tiered storage in one simulated process, wired as in a real node.
+final class TierProcess implements RemoteStorage, Stores, CopyConfig {
+    private static final long DISK_BYTES = 100_000;
+
+    private final Cluster cluster;
+    private final ClientApis.Context node;
+    private final ObjectStore store;
+    private final TierSizes sizes;
+    private final StoreOwnership ownership;
+    private final Collector collector;
+    private final Copier copier;
+    private final RemoteReads reads;
+    private int diskPercent;
+
+    TierProcess(Cluster cluster, ClientApis.Context node, ObjectStore store, TierSizes sizes, SeededRandom chance) {
+        this.cluster = cluster;
+        this.node = node;
+        this.store = store;
+        this.sizes = sizes;
+        SimulatedProcess process = node.process();
+        MetadataService metadata = node.metadata();
+        WallClock clock = () -> cluster.time().nowMs();
+        LongSupplier ids = chance.random()::nextLong;
+        Executor threads = task -> process.afterUs(chance.between(0, chance.percent(3) ? 40_000 : 300), task);
+        Manifests manifests = new Manifests(this);
+        this.ownership = new StoreOwnership(process.quietLane(), node.nodeId(), metadata, store, ids, sizes.collect());
+        BackupRoots noPoints = _ -> CompletableFuture.completedFuture(null);
+        this.collector = new Collector(
+                process.quietLane(),
+                new Collector.Context(node.nodeId(), metadata, this, Optional.of(ownership), noPoints, clock),
+                sizes.collect());
+        Copier.Ports ports = new Copier.Ports(
+                process.quietLane(),
+                threads,
+                clock,
+                ids,
+                this,
+                ownership,
+                manifests,
+                commit -> CopyCommit.DECISION.submit(metadata, commit),
+                () -> new LogStore.Usage(0, DISK_BYTES / 100 * (100 - diskPercent), DISK_BYTES),
+                _ -> false);
+        this.copier = new Copier(node.nodeId(), node.registry().all(), metadata::image, this, ports);
+        this.reads = new RemoteReads(this, manifests, sizes.read(), process.exactLane(), threads);
+        node.registry().useRemoteStorage(this);
+        process.afterUs(0, this::start);
+    }
+
+    private void start() {
+        collector.start();
+        ownership.start();
+        copier.start();
+    }
+
+    /// A decision that another node has forwarded to the controller.
+    void onForwarded(ClientRequest request) {
+        boolean isCommit =
+                request.body().data().unknownTaggedFields().stream().anyMatch(field -> field.tag() == CopyCommit.TAG);
+        if (isCommit) CopyCommit.DECISION.onForwarded(node.metadata(), request);
+        else ClaimChanges.DECISION.onForwarded(node.metadata(), request);
+    }
+
+    void setDiskPercent(int used) {
+        diskPercent = used;
+    }
+
+    boolean isDiskFilling() {
+        return diskPercent > TierSizes.DISK_PERCENT;
+    }
+
+    @Override
+    public RemotePart.Reader reader(TopicIdPartition id, RemoteLog log) {
+        return reads.reader(id, log);
+    }
+
+    @Override
+    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+        return copier.deleteRecords(partition, offset);
+    }
+
+    @Override
+    public Optional<ObjectStore> own() {
+        return Optional.of(store);
+    }
+
+    @Override
+    public ObjectStore of(String url) {
+        return store;
+    }
+
+    @Override
+    public CopySettings node(ClusterImage image) {
+        return sizes.copy();
+    }
+
+    @Override
+    public TopicCopySettings topic(ClusterImage image, String topic) {
+        Map<String, String> own = image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic));
+        return new TopicCopySettings(
+                cluster.topics().logSettings(image, topic),
+                InternalTopics.contains(topic),
+                TieringConfig.isEnabled(own),
+                false,
+                TieringConfig.isTrue(own, TieringConfig.DELETE_ON_DISABLE),
+                0,
+                -1);
+    }
+}
