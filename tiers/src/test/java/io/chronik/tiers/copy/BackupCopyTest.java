@@ -326,6 +326,30 @@ class BackupCopyTest extends CopyingNode {
         assertThat(copied(remote())).isEqualTo(localRecords());
     }
 
+    @Test
+    void aTombstoneThatVanishesDuringAnUploadAbandonsIt() throws IOException {
+        // Given: the first segment, with the old value, is in the store, and the second is on its way.
+        startCompacted(1 << 20);
+        put("gone", "old");
+        for (int i = 0; i < 3 * PER_SEGMENT; i++) put("cold " + i, "new");
+        put("gone", null);
+        overwrite(2 * PER_SEGMENT);
+        store.hold(_ -> store.objects().size() == 1);
+        time.advance(DUE_MS);
+        compact();
+        time.advance(DELETE_RETENTION_MS + TICK_MS);
+        overwrite(2 * PER_SEGMENT);
+        compact();
+
+        // When
+        store.release();
+        time.advance(DUE_MS);
+
+        // Then
+        assertThat(copied(remote())).isEqualTo(localRecords());
+        assertThat(history).allSatisfy(copy -> assertThat(copied(copy)).doesNotContain("0=old"));
+    }
+
     static LongStream seeds() {
         return LongStream.range(0, 4L * Integer.getInteger("corruption.scale", 1));
     }
