@@ -364,7 +364,10 @@ final class BlockCache {
         if (part.settled) return;
         part.settled = true;
         if (part.number != Part.INDEX) memory.release(part);
-        deferred.add(() -> problems.onFailed(part.owner.partition, key, part.number, failure));
+        long endOffset = part.number == Part.INDEX
+                ? part.owner.segment.endOffset()
+                : part.block().endOffset();
+        deferred.add(() -> problems.onFailed(part.owner.partition, key, part.number, endOffset, failure));
         after(settings.retryMs(), () -> forget(part));
         if (!ReadProblems.isDamage(failure)) return;
         part.damage = ReadProblems.messageOf(failure);

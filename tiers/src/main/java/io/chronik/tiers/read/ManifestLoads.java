@@ -83,7 +83,7 @@ final class ManifestLoads {
                 problems.onRead(key, -1);
                 onLoaded(id, load, new Listed(manifest, load.log.endOffset()));
             } else {
-                problems.onFailed(id, key, -1, failure);
+                problems.onFailed(id, key, -1, load.log.endOffset(), failure);
                 onFailed(id, load, failure);
             }
         });

@@ -1,6 +1,8 @@
 package io.chronik.tiers.read;
 
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.server.config.DynamicLong;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
@@ -10,6 +12,7 @@ import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicIdPartition;
 
 /// The [RemoteReads] of a running node, with its settings.
 public final class NodeReads implements TierPart {
@@ -52,5 +55,14 @@ public final class NodeReads implements TierPart {
     public void onImage(ImageDelta delta) {
         if (!hasImage || !delta.configs().isEmpty()) maxBytesPerSecond = configuredRate.getAsLong();
         hasImage = true;
+        ClusterImage image = delta.after();
+        reads.onLogStarts(partition -> servedFrom(image, partition));
+    }
+
+    private static long servedFrom(ClusterImage image, TopicIdPartition partition) {
+        RemoteLog log = image.tiers().remoteLog(partition.topicId(), partition.partition());
+        return log.mode().isServed() && image.topic(partition.topicId()).isPresent()
+                ? log.startOffset()
+                : Long.MAX_VALUE;
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,8 @@ final class ReadProblems {
     /// Beyond this, a transient failure is forgotten first.
     private static final int MAX_COUNT = 100;
 
-    private record Entry(RemoteReads.Problem problem, long failedMs) {}
+    /// The failure matters until the log starts at `endOffset`.
+    private record Entry(RemoteReads.Problem problem, long endOffset, long failedMs) {}
 
     /// `part` is a block's number, or -1. One damaged block must stay listed while the others are read.
     private record Place(String key, int part) {}
@@ -46,16 +48,17 @@ final class ReadProblems {
         return StoreFailure.in(failure).map(Throwable::getMessage).orElseGet(failure::toString);
     }
 
-    synchronized void onFailed(TopicIdPartition partition, String key, int part, Throwable failure) {
+    synchronized void onFailed(TopicIdPartition partition, String key, int part, long endOffset, Throwable failure) {
         count++;
         long nowMs = clock.nowMs();
-        var problem = new RemoteReads.Problem(partition, key, isDamage(failure), messageOf(failure));
+        String extent = isDamage(failure) ? " [the damage ends before offset " + endOffset + "]" : "";
+        var problem = new RemoteReads.Problem(partition, key, isDamage(failure), messageOf(failure) + extent);
         boolean isNewDamage = problem.damaged()
                 && entries.size() < MAX_COUNT
                 && entries.values().stream()
                         .noneMatch(known ->
                                 known.problem.damaged() && known.problem.key().equals(key));
-        entries.put(new Place(key, part), new Entry(problem, nowMs));
+        entries.put(new Place(key, part), new Entry(problem, endOffset, nowMs));
         if (entries.size() > MAX_COUNT) {
             entries.remove(entries.entrySet().stream()
                     .min(Comparator.comparing(each -> each.getValue().problem.damaged()))
@@ -83,9 +86,11 @@ final class ReadProblems {
         return count;
     }
 
-    synchronized List<RemoteReads.Problem> current() {
+    synchronized List<RemoteReads.Problem> current(ToLongFunction<TopicIdPartition> logStarts) {
         long nowMs = clock.nowMs();
-        entries.values().removeIf(entry -> nowMs - entry.failedMs >= REMEMBERED_MS);
+        entries.values()
+                .removeIf(entry -> nowMs - entry.failedMs >= REMEMBERED_MS
+                        || logStarts.applyAsLong(entry.problem.partition()) >= entry.endOffset);
         return entries.values().stream().map(Entry::problem).distinct().toList();
     }
 }

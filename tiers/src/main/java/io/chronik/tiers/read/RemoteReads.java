@@ -8,6 +8,7 @@ import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// A node's reads from object stores: one cache and one download limit for all partitions. Thread-safe, and no method
@@ -15,6 +16,7 @@ import org.apache.kafka.common.TopicIdPartition;
 public final class RemoteReads {
     private final ReadProblems problems;
     private final Context context;
+    private volatile ToLongFunction<TopicIdPartition> logStarts = _ -> 0;
 
     /// What the views of all partitions share.
     record Context(
@@ -54,8 +56,14 @@ public final class RemoteReads {
         return context.cache.stats();
     }
 
-    /// Oldest first. A problem is listed until its object has been read, or has not failed for ten minutes.
+    /// `current` gives the offset from which a partition's copy is served, or `Long.MAX_VALUE` if it is not.
+    void onLogStarts(ToLongFunction<TopicIdPartition> current) {
+        logStarts = current;
+    }
+
+    /// Oldest first. A problem is listed until its object has been read, its records have been deleted, or it has not
+    /// occurred for ten minutes.
     public List<Problem> problems() {
-        return problems.current();
+        return problems.current(logStarts);
     }
 }

@@ -201,6 +201,24 @@ class RemoteReadsTest {
         }
     }
 
+    @Test
+    void damageIsListedWithItsEndUntilItsRecordsAreDeleted() {
+        ReadBench bench = bench(200_000);
+        TwinLogs logs = cold(bench, 0, 4, BLOCK_BYTES);
+        RemoteSegment lost = logs.manifest.segments().get(1);
+        bench.store.objects().remove(lost.key());
+        assertThatThrownBy(() -> read(bench, logs, lost.baseOffset())).isInstanceOf(LogDamaged.class);
+
+        bench.reads.onLogStarts(_ -> lost.endOffset() - 1);
+        var whileNeeded = bench.reads.problems();
+        bench.reads.onLogStarts(_ -> lost.endOffset());
+
+        assertThat(whileNeeded)
+                .singleElement()
+                .matches(problem -> problem.message().endsWith("before offset " + lost.endOffset() + "]"));
+        assertThat(bench.reads.problems()).isEmpty();
+    }
+
     /// Copies `slice` as a connection does, and closes it.
     private static void send(ReadBench bench, LogSlice slice, ByteBuffer target) {
         int start = target.position();
