@@ -2,7 +2,6 @@ package io.chronik.tiers.restore;
 
 import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.server.config.NodeSettings;
-import java.net.URL;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

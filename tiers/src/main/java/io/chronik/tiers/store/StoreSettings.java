@@ -9,7 +9,6 @@ import io.chronik.objectstore.s3.TlsSockets;
 import io.chronik.server.config.NodeSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.chronik.tiers.format;
 
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.metadata.tier.ObjectAddress;
-import java.net.URL;
 import org.apache.kafka.common.Uuid;
 
 /// Objects with every field in use.

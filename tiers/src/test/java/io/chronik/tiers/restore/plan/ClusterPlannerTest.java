@@ -21,7 +21,6 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.SampleImages;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
