@@ -65,7 +65,7 @@ const Restores = view(() => {
       ["Aborted transactions", (topic) => count(cutIn(topic)), "number"],
       ["Notes", ({ notes }) => notes.join(" ") || "–", "wrap"],
     ]),
-    Soft(`${some(topics.length, "topic")} in all. \`chronik backup report\` lists where each partition ends.`),
+    Soft(`${some(topics.length, "topic")} in all. The command chronik backup report lists where each partition ends.`),
   ];
 });
 

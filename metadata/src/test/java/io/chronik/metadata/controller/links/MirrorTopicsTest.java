@@ -1,5 +1,9 @@
 package io.chronik.metadata.controller.links;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.chronik.metadata.controller.configs.TieringCheck;
+import io.chronik.metadata.MetadataVersions;
 import static io.chronik.metadata.controller.Images.CATALOG;
 import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
 import static io.chronik.metadata.controller.links.LinkedCluster.topic;
@@ -57,6 +61,21 @@ class MirrorTopicsTest {
         assertThat(cluster.configsOf("orders")).containsOnlyKeys("retention.ms");
         var configs = new MirrorConfigs(CATALOG, cluster.settings.effective(CATALOG, cluster.image));
         assertThat(configs.dropped(tiered).get("remote.storage.enable=true")).contains("after the promotion");
+    }
+
+    @Test
+    void aMirrorCanBeTieredOnlyAfterItsPromotion() {
+        LinkedCluster withStore = new LinkedCluster(1, Map.of("chronik.storage.url", "file:///store"));
+        withStore.apply(List.of(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS)));
+        withStore.follow(topic("orders", 1, WEEK));
+        Uuid id = withStore.idOf("orders");
+        Runnable tier = () -> new TieringCheck(withStore.image, withStore.settings, CATALOG).checkTopic("orders", id, Map.of(), Map.of("remote.storage.enable", "true"));
+        assertThatThrownBy(tier::run).hasMessageContaining("until it is promoted");
+
+        withStore.apply(MirrorTransitions.beginPromotion(withStore.image, id, true));
+        withStore.apply(MirrorTransitions.completePromotion(withStore.image, id, List.of(), 0));
+
+        assertThatCode(tier::run).doesNotThrowAnyException();
     }
 
     @Test
