@@ -1,15 +1,15 @@
 package io.chronik.metadata.controller.links;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.chronik.metadata.controller.configs.TieringCheck;
-import io.chronik.metadata.MetadataVersions;
 import static io.chronik.metadata.controller.Images.CATALOG;
 import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
 import static io.chronik.metadata.controller.links.LinkedCluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.links.SourceTopic.Config;
 import io.chronik.metadata.controller.links.SourceTopic.Origin;
 import java.util.List;
@@ -69,7 +69,8 @@ class MirrorTopicsTest {
         withStore.apply(List.of(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS)));
         withStore.follow(topic("orders", 1, WEEK));
         Uuid id = withStore.idOf("orders");
-        Runnable tier = () -> new TieringCheck(withStore.image, withStore.settings, CATALOG).checkTopic("orders", id, Map.of(), Map.of("remote.storage.enable", "true"));
+        Runnable tier = () -> new TieringCheck(withStore.image, withStore.settings, CATALOG)
+                .checkTopic("orders", id, Map.of(), Map.of("remote.storage.enable", "true"));
         assertThatThrownBy(tier::run).hasMessageContaining("until it is promoted");
 
         withStore.apply(MirrorTransitions.beginPromotion(withStore.image, id, true));
