@@ -54,7 +54,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("cluster")
 class RestoreClusterTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int PARTITIONS = NIGHTLY ? 1_000 : 60;
+    private static final int PARTITIONS = Integer.getInteger("it.restore.partitions", NIGHTLY ? 1_000 : 60);
     private static final long INTERVAL_MS = Long.getLong("it.backup.interval.ms", NIGHTLY ? 30_000 : 12_000);
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String GROUP = "billing";
@@ -93,7 +93,7 @@ class RestoreClusterTest {
         // Given
         source.start();
         fill();
-        long destroyedMs = destroyUnderLoad();
+        long destroyedMs = destroyUnderLoad(NIGHTLY);
 
         // When
         long startedNs = System.nanoTime();
@@ -121,7 +121,9 @@ class RestoreClusterTest {
                 .allMatch(partition -> partition.isr().size() == 3);
         Awaitility.await("a backup point of the new cluster")
                 .atMost(LIMIT.multipliedBy(2))
-                .until(() -> !newestPoint().image().tiers().restores().cluster().isEmpty());
+                .until(() -> newestPoint()
+                        .flatMap(point -> point.image().tiers().restores().cluster())
+                        .isPresent());
     }
 
     @Test
@@ -130,7 +132,8 @@ class RestoreClusterTest {
         // Given
         source.start();
         fill();
-        long destroyedMs = destroyUnderLoad();
+        destroyUnderLoad(false);
+        long recoveryPointMs = newestPoint().orElseThrow().recoveryPointMs();
         restored.ids().forEach(id -> {
             var _ = restored.node(id).launch();
         });
@@ -150,7 +153,7 @@ class RestoreClusterTest {
         awaitEveryPartition();
         assertThat(readAll())
                 .containsAll(acknowledged.stream()
-                        .filter(one -> one.timeMs < destroyedMs - INTERVAL_MS)
+                        .filter(one -> one.timeMs < recoveryPointMs)
                         .map(Acknowledged::value)
                         .toList());
         groupsAclsAndSchemasWork();
@@ -188,10 +191,10 @@ class RestoreClusterTest {
     }
 
     /// Returns the time of the destruction. The load has run for longer than one interval by then.
-    private long destroyUnderLoad() {
+    private long destroyUnderLoad(boolean atAnyTime) {
         KafkaProducer<String, String> producer = Clients.producer(source, "acks", "all", "linger.ms", 50);
         long beganMs = System.currentTimeMillis();
-        for (int sent = 0; System.currentTimeMillis() < beganMs + INTERVAL_MS * 5 / 4; sent++) {
+        for (int sent = 0; !isTimeToDestroy(beganMs, sent, atAnyTime); sent++) {
             TopicPartition partition = partitions.get(sent % partitions.size());
             String value = "record-" + sent;
             var _ = producer.send(
@@ -205,6 +208,17 @@ class RestoreClusterTest {
         producer.close(Duration.ZERO);
         source.ids().forEach(id -> TempDirs.delete(source.node(id).dataDir()));
         return destroyedMs;
+    }
+
+    /// Unless `atAnyTime`, which needs an idle machine, the load goes on within limits while the backup is behind.
+    private boolean isTimeToDestroy(long beganMs, int sent, boolean atAnyTime) {
+        long loadMs = System.currentTimeMillis() - beganMs;
+        if (loadMs < INTERVAL_MS * 5 / 4) return false;
+        if (atAnyTime || loadMs > LIMIT.toMillis()) return true;
+        return sent % 50 == 0
+                && newestPoint()
+                        .filter(point -> point.recoveryPointMs() > System.currentTimeMillis() - INTERVAL_MS * 3 / 4)
+                        .isPresent();
     }
 
     private void awaitEveryPartition() {
@@ -244,9 +258,10 @@ class RestoreClusterTest {
                 .until(() -> register(restored, "long").contains("\"id\":100002"));
     }
 
-    private BackupPoint newestPoint() {
+    private Optional<BackupPoint> newestPoint() {
         try (ObjectStore store = ObjectStores.open(url, StoreOptions.DEFAULTS)) {
-            return new BackupPoints(store).newest(null);
+            BackupPoints points = new BackupPoints(store);
+            return points.list().isEmpty() ? Optional.empty() : Optional.of(points.newest(null));
         }
     }
 

@@ -97,7 +97,7 @@ public final class ClusterRestorer {
         if (controller < 0) return Optional.of("restoring a backup: waiting for a controller");
         if (controller != cluster.nodeId() || settings.url().isEmpty()) {
             return Optional.of("waiting for the controller, node " + controller
-                    + ", to restore the backup; it must run with --restore");
+                    + ", to restore the backup; if this lasts, check that it has --restore");
         }
         long active = image.nodes().values().stream().filter(NodeImage::mayLead).count();
         int wanted = image.tiers().restores().isUnfinished()

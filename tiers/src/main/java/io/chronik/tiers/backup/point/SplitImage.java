@@ -10,6 +10,7 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ public record SplitImage(List<Command> plain, List<Command> secret) {
     /// Only nodes have sensitive settings. One that the catalog does not know might be sensitive.
     private static boolean isSecret(ConfigResource resource, String name) {
         return resource.type() == ConfigResource.Type.BROKER
+                && !name.equals(MemoryLimits.NODE_HEAP)
                 && CATALOG.find(resource.type(), name).map(ConfigKey::sensitive).orElse(true);
     }
 
