@@ -22,6 +22,7 @@ public final class TierSimulation {
     private static final int FAULTS_MS = 2_000;
     private static final int MAX_QUIET_MS = 8_000;
     private static final int STEP_MS = 10;
+    private static final int PROGRESS_SEEDS = 250;
 
     private TierSimulation() {}
 
@@ -106,10 +107,15 @@ public final class TierSimulation {
                         String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
                 if (count == 1) e.printStackTrace(System.out);
             }
+            if ((seed + 1) % PROGRESS_SEEDS == 0) System.out.printf("at seed %d after %d ms%n", seed + 1, cpuMs());
         }
-        long cpuMs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1_000_000;
+
         System.out.printf(
                 "seeds by situation: %s%n%d seeds in %d ms of a core, %d failed: %s%n",
-                reached, count, cpuMs, failed.size(), failed);
+                reached, count, cpuMs(), failed.size(), failed);
+    }
+
+    private static long cpuMs() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1_000_000;
     }
 }

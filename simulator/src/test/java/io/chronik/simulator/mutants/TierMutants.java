@@ -46,13 +46,13 @@ final class TierMutants {
                     "TieredLog",
                     "if (fromOffset >= remote.endOffset()) throw context.poll().later();",
                     "if (fromOffset >= remote.endOffset()) return new ReadResult.OutOfRange(localStartOffset, endOffset());",
-                    7L),
+                    9L),
             mutant(
                     "a lookup by timestamp finds deleted records",
                     "RemoteTimeLookup",
                     "timestampMs, startOffset, endOffset);",
                     "timestampMs, 0, endOffset);",
-                    5L),
+                    19L),
             mutant(
                     "the checksum of a downloaded block is not verified",
                     "BlockCache",
@@ -76,12 +76,13 @@ final class TierMutants {
                     "Following",
                     "range.producers().ifPresent(replica.log::adoptProducers);",
                     "",
-                    56L),
+                    63L),
             mutant(
                     "an unclean leader does not continue the copy",
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
-                    ""));
+                    "",
+                    66L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

@@ -27,6 +27,7 @@ public final class SimulatedTiers {
 
     private final Cluster cluster;
     private final SeededRandom chance;
+    private final SeededRandom ofMove;
     private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
     private final SimulatedBucket bucket;
     private final TierOracle oracle;
@@ -43,6 +44,7 @@ public final class SimulatedTiers {
     public SimulatedTiers(Cluster cluster, long seed) {
         this.cluster = cluster;
         this.chance = new SeededRandom(seed, "tiers");
+        this.ofMove = new SeededRandom(seed, "move");
         this.sizes = TierSizes.of(chance);
         this.bucket = new SimulatedBucket(cluster, new SeededRandom(seed, "bucket"), situations);
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
@@ -95,6 +97,7 @@ public final class SimulatedTiers {
         bucket.start();
         if (chance.percent(UNCLEAN_PERCENT)) new ForcedElection(cluster, chance).start();
         operator.start();
+        if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);
         producers.forEach(RetryingProducer::start);
     }

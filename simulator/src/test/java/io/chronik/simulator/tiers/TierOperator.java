@@ -47,7 +47,6 @@ public final class TierOperator {
             long firstMs = chance.percent(50) ? 0 : chance.between(0, 900);
             keep(cluster.topics().name(index), true, firstMs, chance.percent(30));
         }
-        if (chance.percent(30)) cluster.time().afterMs(chance.between(600, 1_400), this::moveToNewLeader);
         if (chance.percent(40)) every((int) chance.between(50, 400), this::pressDisk);
     }
 
@@ -77,7 +76,7 @@ public final class TierOperator {
     }
 
     /// A node that copies only the tail becomes the preferred leader, and leads once the old one is removed.
-    private void moveToNewLeader() {
+    void moveToNewLeader() {
         PartitionImage state = cluster.topics().partition(cluster.image(), 0);
         List<Integer> replicas = new ArrayList<>(state.replicas());
         for (SimulatedNode node : cluster.nodes()) {

@@ -113,10 +113,14 @@ final class TierOracle implements SimulatedBucket.Listener {
     void onCommitted(ClusterImage image) {
         for (OfPartition partition : partitions) {
             TopicIdPartition id = cluster.topics().id(partition.index);
+            boolean wasUnclean = partition.model.isUnclean();
             partition.model.onAssigned(cluster.topics().partition(image, partition.index));
             partition.wasSwitchedOff |= !TierOperator.isEnabled(image, id.topic());
             RemoteLog log = image.tiers().remoteLog(id.topicId(), id.partition());
             StoredCopy previous = partition.model.copy();
+            // Without a served copy, an unclean leader has its own log start offset, as in an untiered log.
+            if (!wasUnclean && partition.model.isUnclean() && !log.mode().isServed())
+                partition.startOffsets.put(log.version(), 0L);
             if (log.equals(previous.log())) continue;
             check(log.version() > previous.log().version(), "S6: %s replaces %s", log, previous.log());
             StoredCopy copy = StoredCopy.of(log, bucket.objects());
