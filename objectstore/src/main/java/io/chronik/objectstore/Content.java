@@ -1,9 +1,9 @@
 package io.chronik.objectstore;
 
 import java.io.ByteArrayInputStream;
-import java.util.zip.CRC32C;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.zip.CRC32C;
 
 /// The bytes of an object to be written.
 public interface Content {

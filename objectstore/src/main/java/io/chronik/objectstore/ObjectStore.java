@@ -1,7 +1,7 @@
 package io.chronik.objectstore;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// A bucket or directory under one URL. Keys are relative to that URL, and their parts are separated by `/`.
 ///

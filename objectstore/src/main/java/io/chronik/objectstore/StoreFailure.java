@@ -1,7 +1,7 @@
 package io.chronik.objectstore;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A request to an object store has failed. The message is for the operator: what failed, on which object, why, and
 /// what to do about it.

@@ -127,9 +127,7 @@ class ArchitectureTest {
         for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
             mayUse(module, core);
         }
-        mayUse(
-                "tiers",
-                Stream.concat(Stream.of(core), Stream.of("objectstore")).toArray(String[]::new));
+        mayUse("tiers", Stream.concat(Stream.of(core), Stream.of("objectstore")).toArray(String[]::new));
         String[] coreAndSchemas =
                 Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
         for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
