@@ -62,7 +62,7 @@ public final class TierSimulation {
         runWhile(cluster, "S8: the copy is not finished", tiers::anyUnfinishedCopy);
         runWhile(cluster, "S8: garbage is not collected", tiers::anyGarbage);
         runWhile(cluster, "S8: the log cannot be read", tiers::anyUnreadReplica);
-        cluster.oracle().checkProducers();
+        cluster.oracle().checkAcked();
         return new Result(cluster.digest().hex(), tiers.situations());
     }
 

@@ -427,10 +427,11 @@ public final class Oracle {
         }
     }
 
-    /// The part of [#atEnd] that holds even while the metadata and the logs keep changing.
-    public void checkProducers() {
+    /// Every acknowledged batch is committed. Unlike [#atEnd], this does not need the cluster to be at rest.
+    public void checkAcked() {
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            if (!of(index).isUnclean) checkProducers(of(index));
+            if (of(index).isUnclean) continue;
+            for (SimulatedClient client : cluster.clients()) client.checkAcked(index, of(index).committed);
         }
     }
 

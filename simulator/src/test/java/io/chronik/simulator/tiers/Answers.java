@@ -24,6 +24,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /// Asks one view of a replica what a consumer would, and compares the answers with the [Twin]'s. Each method throws
 /// `NotLoaded` if the answer is pending, and what the log throws if it fails.
@@ -153,7 +155,7 @@ final class Answers {
         compare(
                 "the first record at or after " + timestampMs + " ms",
                 log.firstAtOrAfter(timestampMs, limitOffset),
-                twin.firstAtOrAfter(timestampMs, view.startOffset(), limitOffset, this::isPresent));
+                present -> twin.firstAtOrAfter(timestampMs, view.startOffset(), limitOffset, present));
     }
 
     void maxTimestamp(boolean readCommitted) {
@@ -161,11 +163,24 @@ final class Answers {
         compare(
                 "the largest timestamp",
                 log.maxTimestamp(limitOffset),
-                twin.maxTimestamp(view.startOffset(), limitOffset, this::isPresent));
+                present -> twin.maxTimestamp(view.startOffset(), limitOffset, present));
     }
 
-    private void compare(String question, Optional<TimestampAndOffset> found, Optional<TimestampAndOffset> expected) {
-        check(found.equals(expected), "S2: %s is %s, and %s finds %s", question, expected, replica, found);
+    /// A gap can end inside a batch. A fetch returns that batch whole, so a lookup may find its first records too.
+    private void compare(
+            String question,
+            Optional<TimestampAndOffset> found,
+            Function<LongPredicate, Optional<TimestampAndOffset>> lookup) {
+        Optional<TimestampAndOffset> expected = lookup.apply(this::isPresent);
+        LongPredicate isFetched =
+                offset -> isPresent(twin.from(offset).getFirst().endOffset() - 1);
+        check(
+                found.equals(expected) || found.equals(lookup.apply(isFetched)),
+                "S2: %s is %s, and %s finds %s",
+                question,
+                expected,
+                replica,
+                found);
         if (found.isPresent() && isRemote(found.get().offset())) situations.add(Situation.REMOTE_TIMESTAMP_FOUND);
     }
 

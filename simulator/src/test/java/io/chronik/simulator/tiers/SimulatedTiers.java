@@ -62,7 +62,7 @@ public final class SimulatedTiers {
         cluster.addCommitListener(image -> cluster.time().failOn(() -> oracle.onCommitted(image)));
         cluster.addReplicaListener(this::afterEvent);
         cluster.oracle().addListener((index, batch) -> {
-            if (cluster.topics().isData(index)) models.get(index).twin().add(batch);
+            if (cluster.topics().isData(index)) oracle.onCommitted(index, batch);
         });
     }
 

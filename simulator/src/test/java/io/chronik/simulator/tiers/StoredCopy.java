@@ -48,6 +48,11 @@ record StoredCopy(RemoteLog log, List<RemoteSegment> segments, Set<String> keys)
         return offset < log.endOffset() && endOfSegmentWith(offset) < 0;
     }
 
+    /// Whether the collector keeps an unused segment at `offset`, because it may have the only copy of its records.
+    boolean isInDoubtAt(long offset) {
+        return log.mode() == RemoteLog.Mode.TIERED && offset >= log.startOffset() && endOfSegmentWith(offset) < 0;
+    }
+
     /// -1 if no segment has `offset`.
     long endOfSegmentWith(long offset) {
         for (RemoteSegment segment : segments) {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Checks the store, the committed remote logs and the replicas against each partition's [Twin].
 ///
@@ -59,6 +60,9 @@ final class TierOracle implements SimulatedBucket.Listener {
         final NavigableMap<Long, Long> startOffsets = new TreeMap<>(Map.of(0L, 0L));
         /// By node.
         final Map<Integer, Seen> replicas = new TreeMap<>();
+        /// By producer id.
+        final Map<Long, LastBatch> producers = new TreeMap<>();
+
         boolean wasSwitchedOff;
         boolean wasServed;
 
@@ -67,6 +71,8 @@ final class TierOracle implements SimulatedBucket.Listener {
             this.model = model;
         }
     }
+
+    private record LastBatch(long baseOffset, int lastSequence) {}
 
     private record Seen(Partition partition, PartitionView view) {}
 
@@ -240,6 +246,23 @@ final class TierOracle implements SimulatedBucket.Listener {
 
     // ---- The replicas ----
 
+    /// As in an untiered log, a replica need not know a producer whose batches are all below the log start offset.
+    void onCommitted(int index, RecordBatch batch) {
+        OfPartition partition = partitions.get(index);
+        partition.model.twin().add(batch);
+        if (!batch.hasProducerId() || batch.isTransactional()) return;
+        LastBatch last =
+                partition.producers.put(batch.producerId(), new LastBatch(batch.baseOffset(), batch.lastSequence()));
+        int expected = last == null ? 0 : last.lastSequence + 1;
+        check(
+                batch.baseSequence() == expected || (last != null && last.baseOffset < releasedEndOffset(partition)),
+                "S7: producer %d has sequence %d at offset %d, instead of %d",
+                batch.producerId(),
+                batch.baseSequence(),
+                batch.baseOffset(),
+                expected);
+    }
+
     void afterEvent(Replica replica) {
 
         OfPartition partition = partitions.get(replica.partitionIndex());
@@ -289,17 +312,20 @@ final class TierOracle implements SimulatedBucket.Listener {
         return partition.model.twin().lastStableOffset(releasedEndOffset(partition)) < log.endOffset();
     }
 
-    /// An object that no committed copy needs, if any.
+    /// An object that no committed copy needs and that is not kept on doubt, if any.
     Optional<String> anyGarbage() {
-        List<String> directories = partitions.stream()
-                .map(partition -> cluster.topics().id(partition.index))
-                .map(id -> ObjectKey.directory(id.topicId(), id.partition()))
-                .toList();
-        return bucket.objects().keySet().stream()
-                .filter(key -> directories.stream().anyMatch(key::startsWith))
-                .filter(key -> partitions.stream()
-                        .noneMatch(partition -> partition.model.copy().keys().contains(key)))
-                .findFirst();
+        for (OfPartition partition : partitions) {
+            TopicIdPartition id = cluster.topics().id(partition.index);
+            String directory = ObjectKey.directory(id.topicId(), id.partition());
+            StoredCopy copy = partition.model.copy();
+            for (String key : bucket.objects().keySet()) {
+                if (!key.startsWith(directory) || copy.keys().contains(key)) continue;
+                ObjectKey unused = ObjectKey.parse(key).orElseThrow();
+                if (unused.kind() != ObjectKey.Kind.SEGMENT || !copy.isInDoubtAt(unused.baseOffset()))
+                    return Optional.of(key);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Reads on from `offset`, and returns how far the replica has answered without waiting or failing.

@@ -55,6 +55,9 @@ final class Twin {
     private final List<Transaction> transactions = new ArrayList<>();
     private final Map<Long, Transaction> open = new TreeMap<>();
 
+    /// It can be inside a batch, if the log starts there.
+    private long truncatedToOffset;
+
     void add(RecordBatch batch) {
         ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
         batch.writeTo(bytes);
@@ -95,6 +98,7 @@ final class Twin {
     void truncateTo(long offset) {
         List<Entry> kept =
                 List.copyOf(entries.subList(0, entries.size() - from(offset).size()));
+        truncatedToOffset = offset;
         entries.clear();
         transactions.clear();
         open.clear();
@@ -111,7 +115,7 @@ final class Twin {
     }
 
     long endOffset() {
-        return entries.isEmpty() ? 0 : entries.getLast().endOffset;
+        return Math.max(truncatedToOffset, entries.isEmpty() ? 0 : entries.getLast().endOffset);
     }
 
     long sizeBytes() {
