@@ -115,7 +115,9 @@ record LogSyncTask(
             segment.file().sync(context.services().failure());
         } catch (NoSuchFileException e) {
             // Retention may delete a segment during its fsync. Its records are then below the log start offset.
-            if (!segment.isDeleted() && !context.directory().isReleased()) throw e;
+            // A truncation replaces the segment, so this object is not told of a later deletion.
+boolean isTruncated = end.generation() != mark.generation();
+if (!segment.isDeleted() && !isTruncated && !context.directory().isReleased()) throw e;
         }
     }
 }

@@ -402,8 +402,9 @@ final class SegmentedLog implements PartitionLog {
     public void advanceStartOffset(long newStartOffset) {
         if (newStartOffset <= extent.start()) return;
         Invariant.check(newStartOffset <= extent.end(), "start %d above the end %d", newStartOffset, extent.end());
-        try {
-            extent.startAt(newStartOffset);
+        keepProducersBelow(newStartOffset);
+try {
+extent.startAt(newStartOffset);
         } catch (IOException e) {
             context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
@@ -441,8 +442,8 @@ final class SegmentedLog implements PartitionLog {
         if (count == 0) return 0;
         List<Segment> removed = segments.all().subList(0, count);
         if (count == segments.all().size()) segments.roll();
-        if (uploaded != null)
-            writeStartSnapshot(producers.before(removed.getLast().nextOffset()));
+        // Otherwise the start offset moves, which writes it.
+if (removed.getLast().nextOffset() <= extent.start()) keepProducersBelow(extent.start());
         // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
         advanceStartPast(removed);
         segments.dropOldest(count);
@@ -458,7 +459,17 @@ final class SegmentedLog implements PartitionLog {
         return freed;
     }
 
-    /// A failure must not stop the deletion, which may be what frees a full disk.
+    /// The segments below `startOffset` are about to be deleted, by retention or by recovery.
+private void keepProducersBelow(long startOffset) {
+if (uploaded == null) return;
+long boundary = -1;
+for (Segment segment : segments.all()) {
+if (segment.nextOffset() <= startOffset) boundary = segment.nextOffset();
+}
+if (boundary >= 0) writeStartSnapshot(producers.before(boundary));
+}
+
+/// A failure must not stop the deletion, which may be what frees a full disk.
     private void writeStartSnapshot(ProducerSnapshot snapshot) {
         if (snapshot.entries().isEmpty()) return;
         try {
