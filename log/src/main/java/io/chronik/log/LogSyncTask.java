@@ -116,8 +116,8 @@ record LogSyncTask(
         } catch (NoSuchFileException e) {
             // Retention may delete a segment during its fsync. Its records are then below the log start offset.
             // A truncation replaces the segment, so this object is not told of a later deletion.
-boolean isTruncated = end.generation() != mark.generation();
-if (!segment.isDeleted() && !isTruncated && !context.directory().isReleased()) throw e;
+            boolean isTruncated = end.generation() != mark.generation();
+            if (!segment.isDeleted() && !isTruncated && !context.directory().isReleased()) throw e;
         }
     }
 }

@@ -403,8 +403,8 @@ final class SegmentedLog implements PartitionLog {
         if (newStartOffset <= extent.start()) return;
         Invariant.check(newStartOffset <= extent.end(), "start %d above the end %d", newStartOffset, extent.end());
         keepProducersBelow(newStartOffset);
-try {
-extent.startAt(newStartOffset);
+        try {
+            extent.startAt(newStartOffset);
         } catch (IOException e) {
             context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
@@ -443,7 +443,7 @@ extent.startAt(newStartOffset);
         List<Segment> removed = segments.all().subList(0, count);
         if (count == segments.all().size()) segments.roll();
         // Otherwise the start offset moves, which writes it.
-if (removed.getLast().nextOffset() <= extent.start()) keepProducersBelow(extent.start());
+        if (removed.getLast().nextOffset() <= extent.start()) keepProducersBelow(extent.start());
         // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
         advanceStartPast(removed);
         segments.dropOldest(count);
@@ -460,16 +460,16 @@ if (removed.getLast().nextOffset() <= extent.start()) keepProducersBelow(extent.
     }
 
     /// The segments below `startOffset` are about to be deleted, by retention or by recovery.
-private void keepProducersBelow(long startOffset) {
-if (uploaded == null) return;
-long boundary = -1;
-for (Segment segment : segments.all()) {
-if (segment.nextOffset() <= startOffset) boundary = segment.nextOffset();
-}
-if (boundary >= 0) writeStartSnapshot(producers.before(boundary));
-}
+    private void keepProducersBelow(long startOffset) {
+        if (uploaded == null) return;
+        long boundary = -1;
+        for (Segment segment : segments.all()) {
+            if (segment.nextOffset() <= startOffset) boundary = segment.nextOffset();
+        }
+        if (boundary >= 0) writeStartSnapshot(producers.before(boundary));
+    }
 
-/// A failure must not stop the deletion, which may be what frees a full disk.
+    /// A failure must not stop the deletion, which may be what frees a full disk.
     private void writeStartSnapshot(ProducerSnapshot snapshot) {
         if (snapshot.entries().isEmpty()) return;
         try {

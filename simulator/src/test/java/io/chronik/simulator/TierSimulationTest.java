@@ -52,6 +52,16 @@ class TierSimulationTest {
     }
 
     @Test
+    void producerStateSurvivesATruncationAfterRecoveryHasDeletedSegments() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(8376));
+    }
+
+    @Test
+    void aSlowFsyncSurvivesTheTruncationAndDeletionOfItsSegment() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(12688));
+    }
+
+    @Test
     void aFollowerThatDivergedBelowTheLocalStartAcknowledgesNoLostBatch() {
         assertThatNoException().isThrownBy(() -> TierSimulation.run(972));
     }

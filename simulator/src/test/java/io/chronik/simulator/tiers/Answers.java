@@ -52,7 +52,8 @@ final class Answers {
     }
 
     long limitOffset(boolean readCommitted) {
-        return readCommitted ? view.lastStableOffset() : view.highWatermark();
+        // After an unclean election, a follower can keep a high watermark that the new leader has not reached.
+        return Math.min(twin.endOffset(), readCommitted ? view.lastStableOffset() : view.highWatermark());
     }
 
     /// Returns the offset to fetch next.
