@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("io/chronik/it/"))
+            .withImportOption(location -> !location.contains("io/chronik/it/") && !location.contains("-tests.jar"))
             .importPackages("io.chronik");
 
     private static final String[] PURE = {
