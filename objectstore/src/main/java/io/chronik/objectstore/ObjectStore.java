@@ -33,7 +33,13 @@ public interface ObjectStore extends AutoCloseable {
 
     /// Called on a thread of the store. If it throws, the read fails.
     interface PartSink {
+        /// `part` is longer than the part if [#bufferFor] has returned such an array.
         void accept(int index, byte[] part);
+
+        /// An array of at least `sizeBytes` that a store may read the next part into.
+        default byte[] bufferFor(int sizeBytes) {
+            return new byte[sizeBytes];
+        }
     }
 
     record Entry(String key, long sizeBytes) {}

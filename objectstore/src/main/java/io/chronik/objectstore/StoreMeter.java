@@ -114,9 +114,17 @@ public final class StoreMeter {
 
         @Override
         public CompletableFuture<Void> read(String key, long position, int[] partSizes, PartSink sink) {
-            PartSink counting = (index, part) -> {
-                of(Operation.GET).bytes.add(part.length);
-                sink.accept(index, part);
+            PartSink counting = new PartSink() {
+                @Override
+                public void accept(int index, byte[] part) {
+                    of(Operation.GET).bytes.add(partSizes[index]);
+                    sink.accept(index, part);
+                }
+
+                @Override
+                public byte[] bufferFor(int sizeBytes) {
+                    return sink.bufferFor(sizeBytes);
+                }
             };
             return count(Operation.GET, store.read(key, position, partSizes, counting), _ -> 0);
         }

@@ -59,7 +59,8 @@ public final class Request {
     /// @throws EOFException if it ends before the last part does
     public void readParts(InputStream in, int[] partSizes, ObjectStore.PartSink sink) throws IOException {
         for (int index = 0; index < partSizes.length; index++) {
-            byte[] part = read(in, partSizes[index]);
+            checkFits(partSizes[index]);
+            byte[] part = fill(in, sink.bufferFor(partSizes[index]), partSizes[index]);
             checkWanted();
             try {
                 sink.accept(index, part);
@@ -72,12 +73,19 @@ public final class Request {
 
     /// @throws EOFException if `in` ends early
     public byte[] read(InputStream in, long sizeBytes) throws IOException {
+        checkFits(sizeBytes);
+        return fill(in, new byte[(int) sizeBytes], (int) sizeBytes);
+    }
+
+    private void checkFits(long sizeBytes) {
         if (sizeBytes > Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE - 8)) {
             throw failure(Kind.DAMAGED_OBJECT, "its " + sizeBytes + " bytes are too many for the heap.", null);
         }
-        byte[] bytes = new byte[(int) sizeBytes];
-        for (int filled = 0; filled < bytes.length; ) {
-            int count = in.read(bytes, filled, Math.min(STEP_BYTES, bytes.length - filled));
+    }
+
+    private byte[] fill(InputStream in, byte[] bytes, int sizeBytes) throws IOException {
+        for (int filled = 0; filled < sizeBytes; ) {
+            int count = in.read(bytes, filled, Math.min(STEP_BYTES, sizeBytes - filled));
             if (count < 0) throw new EOFException("the data ended after " + filled + " of " + sizeBytes + " bytes");
             filled += count;
             onTransferred(count);

@@ -56,7 +56,7 @@ final class TierMutants {
             mutant(
                     "the checksum of a downloaded block is not verified",
                     "BlockCache",
-                    "index == null && !part.block().matches(ByteBuffer.wrap(bytes))",
+                    "index == null && !part.block().matches(ByteBuffer.wrap(bytes, 0, part.sizeBytes()))",
                     "bytes.length == 0",
                     10L),
             mutant(

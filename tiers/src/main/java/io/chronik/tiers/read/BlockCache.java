@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.base.Lane;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentIndex;
@@ -311,7 +312,7 @@ final class BlockCache {
         CompletableFuture<Void> done;
         try {
             done = stores.of(segment.location().url())
-                    .read(key, run.getFirst().position(), sizes, (i, bytes) -> onArrived(key, run.get(i), bytes));
+                    .read(key, run.getFirst().position(), sizes, new Arrivals(key, run));
         } catch (RuntimeException noStore) {
             done = CompletableFuture.failedFuture(noStore);
         }
@@ -322,11 +323,36 @@ final class BlockCache {
         }));
     }
 
+    private final class Arrivals implements ObjectStore.PartSink {
+        private final String key;
+        private final List<Part> run;
+
+        Arrivals(String key, List<Part> run) {
+            this.key = key;
+            this.run = run;
+        }
+
+        @Override
+        public byte[] bufferFor(int sizeBytes) {
+            if (run.getFirst().number == Part.INDEX || !BlockMemory.isFull(sizeBytes)) return new byte[sizeBytes];
+            byte[] spare;
+            synchronized (BlockCache.this) {
+                spare = memory.takeSpare();
+            }
+            return spare != null ? spare : new byte[SegmentIndex.BLOCK_BYTES];
+        }
+
+        @Override
+        public void accept(int index, byte[] bytes) {
+            onArrived(key, run.get(index), bytes);
+        }
+    }
+
     /// On a thread of the store, which also computes the checksum.
     private void onArrived(String key, Part part, byte[] bytes) {
         try {
             SegmentIndex index = part.number == Part.INDEX ? SegmentIndex.decode(bytes, part.owner.segment) : null;
-            if (index == null && !part.block().matches(ByteBuffer.wrap(bytes))) {
+            if (index == null && !part.block().matches(ByteBuffer.wrap(bytes, 0, part.sizeBytes()))) {
                 throw new StoreFailure(
                         StoreFailure.Kind.DAMAGED_OBJECT,
                         "the object " + key + " in "
@@ -345,7 +371,7 @@ final class BlockCache {
     private void onLoaded(Part part, byte[] bytes, @Nullable SegmentIndex index) {
         if (part.settled) return;
         part.settled = true;
-        downloadedBytes += bytes.length;
+        downloadedBytes += part.sizeBytes();
         if (index == null) {
             part.bytes = bytes;
             memory.onLoaded(part, timers.nowMs());

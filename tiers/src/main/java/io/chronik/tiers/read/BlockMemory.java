@@ -1,11 +1,15 @@
 package io.chronik.tiers.read;
 
+import io.chronik.tiers.format.SegmentIndex;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which blocks stay in memory. A download reserves its room before it starts. Guarded by the [BlockCache].
 ///
@@ -23,6 +27,11 @@ final class BlockMemory {
     /// Read to their end. They serve a second reader that is close behind. Oldest first.
     private final Set<Part> spent = new LinkedHashSet<>();
 
+    /// The arrays of evicted blocks, for the next downloads. New ones would make the heap grow at the speed of the
+    /// download. They fit into the room that is free or reserved.
+    private final Deque<byte[]> spares = new ArrayDeque<>();
+
+    private long loadedBytes;
     private long usedBytes;
     private long aheadBytes;
     private long spentBytes;
@@ -36,7 +45,16 @@ final class BlockMemory {
     }
 
     private static long costOf(Part block) {
-        return (long) block.sizeBytes() + OVERHEAD_BYTES;
+        return (long) (isFull(block.sizeBytes()) ? SegmentIndex.BLOCK_BYTES : block.sizeBytes()) + OVERHEAD_BYTES;
+    }
+
+    /// Whether a block of this size is kept in an array of the standard size, which can be used again.
+    static boolean isFull(int sizeBytes) {
+        return sizeBytes > SegmentIndex.BLOCK_BYTES / 4 * 3 && sizeBytes <= SegmentIndex.BLOCK_BYTES;
+    }
+
+    byte @Nullable [] takeSpare() {
+        return spares.poll();
     }
 
     /// For a block that a reader is waiting for.
@@ -69,6 +87,9 @@ final class BlockMemory {
         block.usedMs = nowMs;
         block.protectedUntilMs = nowMs + settings.protectMs();
         unread.add(block);
+        loadedBytes += costOf(block);
+        while (!spares.isEmpty()
+                && loadedBytes + (long) spares.size() * SegmentIndex.BLOCK_BYTES > settings.cacheBytes()) spares.pop();
     }
 
     /// A reader has arrived at `block`, which may still be loading.
@@ -99,6 +120,7 @@ final class BlockMemory {
     void evictUnusedSince(long timeMs) {
         evict(spent, block -> block.usedMs <= timeMs, () -> false);
         evict(unread, block -> block.usedMs <= timeMs, () -> false);
+        spares.clear();
     }
 
     private void evict(Set<Part> blocks, Predicate<Part> mayGo, BooleanSupplier isEnough) {
@@ -109,6 +131,8 @@ final class BlockMemory {
             each.remove();
             release(block);
             block.detach();
+            loadedBytes -= costOf(block);
+            if (block.bytes != null && block.bytes.length == SegmentIndex.BLOCK_BYTES) spares.push(block.bytes);
             block.bytes = null;
         }
     }

@@ -57,7 +57,7 @@ final class Part {
     }
 
     ByteBuffer batches() {
-        return ByteBuffer.wrap(requireNonNull(bytes));
+        return ByteBuffer.wrap(requireNonNull(bytes)).slice(0, sizeBytes());
     }
 
     boolean isHeld(long nowMs) {
