@@ -9,10 +9,12 @@ import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
+import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.objectstore.s3.SeaweedFs;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import java.net.URI;
@@ -50,13 +52,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// All three data directories are destroyed under load, and a new cluster is restored from the backup as
-/// docs/operations/restore.md says. Prints what it measured.
+/// docs/operations/restore.md says. Prints what it measured. The store is a directory, and SeaweedFS in a nightly run.
 @Tag("cluster")
 class RestoreClusterTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
     private static final int PARTITIONS = Integer.getInteger("it.restore.partitions", NIGHTLY ? 1_000 : 60);
     private static final long INTERVAL_MS = Long.getLong("it.backup.interval.ms", NIGHTLY ? 30_000 : 12_000);
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String PREFIX = "backup";
     private static final String GROUP = "billing";
     private static final List<String> TOPICS = List.of("orders", "balances");
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -64,7 +67,10 @@ class RestoreClusterTest {
     private record Acknowledged(String value, long timeMs) {}
 
     private final Path directory = TempDirs.create("chronik-it-restore");
-    private final String url = "file://" + directory.resolve("store");
+    private final Optional<SeaweedFs> bucket = NIGHTLY
+            ? Optional.of(SeaweedFs.start(directory.resolve("store"), Ports.free(SeaweedFs.PORTS)))
+            : Optional.empty();
+    private final String url = bucket.isPresent() ? SeaweedFs.url(PREFIX) : "file://" + directory.resolve("store");
     private final ClusterProcess source = cluster("source", Map.of());
     private final ClusterProcess restored = cluster("restored", Map.of("chronik.restore.url", url));
     private final Queue<Acknowledged> acknowledged = new ConcurrentLinkedQueue<>();
@@ -77,6 +83,11 @@ class RestoreClusterTest {
                     .set("chronik.backup.interval.ms", String.valueOf(INTERVAL_MS))
                     .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                     .set("allow.everyone.if.no.acl.found", "true");
+            bucket.ifPresent(server -> {
+                node.environment("AWS_EC2_METADATA_DISABLED", "true");
+                for (String setting : SeaweedFs.settings(server.endpoint(), PREFIX))
+                    node.set(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+            });
             more.forEach(node::set);
         });
     }
@@ -85,6 +96,7 @@ class RestoreClusterTest {
     void stop() {
         source.close();
         restored.close();
+        bucket.ifPresent(SeaweedFs::close);
         TempDirs.delete(directory);
     }
 
@@ -259,7 +271,8 @@ class RestoreClusterTest {
     }
 
     private Optional<BackupPoint> newestPoint() {
-        try (ObjectStore store = ObjectStores.open(url, StoreOptions.DEFAULTS)) {
+        try (ObjectStore store = bucket.map(server -> server.open(PREFIX))
+                .orElseGet(() -> ObjectStores.open(url, StoreOptions.DEFAULTS))) {
             BackupPoints points = new BackupPoints(store);
             return points.list().isEmpty() ? Optional.empty() : Optional.of(points.newest(null));
         }
