@@ -144,8 +144,9 @@ class FetchedSlicesTest {
             int loaded = loadedBytes.get();
             if (from + target.remaining() > loaded) {
                 target.put(file, position + from, loaded - from);
-                throw new NotLoaded(
-                        CompletableFuture.runAsync(() -> loadedBytes.compareAndSet(loaded, loaded + 50_001)));
+                // Not on the common pool, which tests that run at the same time may block.
+                throw new NotLoaded(CompletableFuture.runAsync(
+                        () -> loadedBytes.compareAndSet(loaded, loaded + 50_001), Thread::startVirtualThread));
             }
             copiedBytes.addAndGet(target.remaining());
             LogSlice.super.copyTo(from, target);
