@@ -103,8 +103,10 @@ final class QueueCluster implements AutoCloseable {
                 .topicId(name));
         for (Node node : nodes)
             eventually(() -> assertThat(node.context().image().topic(id)).isPresent());
-        AdminResults.await(admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 0L))
-                .all());
+        // The group coordinator learns of a topic a moment after its node.
+        eventually(() -> assertThat(admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 0L))
+                        .all())
+                .succeedsWithin(Duration.ofSeconds(30)));
         return id;
     }
 
