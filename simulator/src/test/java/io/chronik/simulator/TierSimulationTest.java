@@ -47,6 +47,11 @@ class TierSimulationTest {
     }
 
     @Test
+    void aDeletedRecordInTheFirstUploadedBatchHasNotTheLargestTimestamp() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(18991));
+    }
+
+    @Test
     void producerStateSurvivesAPowerLossAfterALocalDeletion() {
         assertThatNoException().isThrownBy(() -> TierSimulation.run(540));
     }

@@ -202,7 +202,7 @@ final class Answers {
     /// OffsetForLeaderEpoch, of a leader in `epoch` or a later one.
     void endOf(int epoch) {
         EpochEnd found = log.endOf(epoch);
-        long endOffset = Math.max(view.startOffset(), twin.endOf(epoch));
+        long endOffset = Math.max(view.startOffset(), twin.endOf(epoch, view.startOffset()));
         if (endOffset >= view.highWatermark()) {
             check(found.endOffset() >= view.highWatermark(), "S2: %s ends epoch %d at %s", replica, epoch, found);
             return;

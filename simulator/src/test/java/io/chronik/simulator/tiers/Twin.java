@@ -167,9 +167,10 @@ final class Twin {
         return records;
     }
 
-    /// The first offset with an epoch above `epoch`, or the end offset.
-    long endOf(int epoch) {
-        for (Entry entry : entries) if (entry.epoch > epoch) return entry.baseOffset;
+    /// The first offset with an epoch above `epoch`, or the end offset. Batches below `startOffset` do not count,
+    /// because an unclean leader may continue after them with batches of an older epoch.
+    long endOf(int epoch, long startOffset) {
+        for (Entry entry : from(startOffset)) if (entry.epoch > epoch) return entry.baseOffset;
         return endOffset();
     }
 

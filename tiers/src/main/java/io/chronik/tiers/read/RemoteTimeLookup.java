@@ -64,8 +64,9 @@ record RemoteTimeLookup(
         return known == null ? search(range, Long.MAX_VALUE).maxTimestamp : known.maxTimestamp();
     }
 
+    /// An upload from a start offset inside a batch has that whole batch, with the timestamps of its deleted records.
     private boolean isWhole(long from, long end) {
-        return from >= startOffset && end <= endOffset;
+        return (from > startOffset || startOffset == 0) && end <= endOffset;
     }
 
     private List<SegmentIndex.Block> blocksOf(RemoteSegment segment) {
