@@ -29,6 +29,8 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <!-- kafka-clients needs it to get OAuth tokens, but does not declare it. -->

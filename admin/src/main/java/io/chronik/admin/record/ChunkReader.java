@@ -6,12 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
@@ -28,16 +23,14 @@ final class ChunkReader {
     private final PartitionSource.Chunk chunk;
     private final ScanStats stats;
     private final Search.Budget budget;
-    private final PriorityQueue<AbortedTransaction> ahead =
-            new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-    private final Set<Long> aborting = new HashSet<>();
+    private final CommittedBatches committed;
     private int unpackedBytes;
 
     ChunkReader(PartitionSource.Chunk chunk, ScanStats stats, Search.Budget budget) {
         this.chunk = chunk;
         this.stats = stats;
         this.budget = budget;
-        ahead.addAll(chunk.aborted());
+        committed = new CommittedBatches(chunk.aborted());
     }
 
     /// The size of the chunk plus that of the most recently decompressed batch.
@@ -57,7 +50,7 @@ final class ChunkReader {
                 throw new Failure("message formats older than Kafka 0.11 are not supported");
             if (batch.baseOffset() >= end) return end;
             if (stats.bytes >= enough) break;
-            ByteBuffer records = isVisible(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
+            ByteBuffer records = committed.hasRecords(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
             position += batch.sizeInBytes();
             stats.bytes += Math.max(batch.sizeInBytes(), records.remaining());
             while (records.hasRemaining()) {
@@ -70,15 +63,6 @@ final class ChunkReader {
             next = Math.min(end, batch.nextOffset());
         }
         return next;
-    }
-
-    private boolean isVisible(DefaultRecordBatch batch) {
-        while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset())
-            aborting.add(ahead.remove().producerId());
-        if (batch.isControlBatch()) aborting.remove(batch.producerId());
-        return !batch.isControlBatch()
-                && batch.countOrNull() > 0
-                && !(batch.isTransactional() && aborting.contains(batch.producerId()));
     }
 
     private ByteBuffer unpacked(DefaultRecordBatch batch, int position) {

@@ -23,11 +23,11 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
 
     private static final int MAX_CONCURRENT = 64;
 
-    private final ExtensionService<Q, A> service;
+    private final SenderService<Q, A> service;
     private final NodeSecurity security;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-    ExtensionHandler(ExtensionService<Q, A> service, NodeSecurity security) {
+    ExtensionHandler(SenderService<Q, A> service, NodeSecurity security) {
         this.service = service;
         this.security = security;
     }
@@ -56,19 +56,19 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
         }
         try {
             var carrier = (DescribeClusterRequestData) request.body().data();
-            return respond(ExtensionErrors.requestIn(service.extension(), carrier), Caller.of(request));
+            return respond(ExtensionErrors.requestIn(service.extension(), carrier), request);
         } finally {
             slots.release();
         }
     }
 
-    private DescribeClusterResponseData respond(Q request, Caller sender) {
-        Caller caller = sender.withApi(request.getClass().getSimpleName());
+    private DescribeClusterResponseData respond(Q request, ClientRequest carrier) {
+        Caller caller = Caller.of(carrier).withApi(request.getClass().getSimpleName());
         ClientPermissions permissions = security.permissionsOf(caller);
         service.authorize(request, permissions);
         A response;
         try {
-            response = service.handle(request, permissions);
+            response = service.handle(request, new Sender(caller, permissions, carrier.connection()));
         } catch (RuntimeException failure) {
             DescribeClusterResponseData error = ExtensionErrors.responseOf(failure);
             if (AdminChange.isUncertain(Errors.forCode(error.errorCode())))

@@ -1,29 +1,17 @@
 package io.chronik.server.extension;
 
-import io.chronik.admin.extension.Extension;
-import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.ResourcePermission;
-import java.util.List;
 import org.apache.kafka.common.errors.ApiException;
 
-/// Serves an [Extension] to clients. The methods are called in order, on a virtual thread of the node that received
-/// the request, and may block. An `ApiException` becomes the response, with its message.
-public interface ExtensionService<Q, A> {
-    Extension<Q, A> extension();
-
-    /// Throws unless the client may send `request`; see [#require].
-    void authorize(Q request, ClientPermissions permissions);
-
+/// A [SenderService] that needs only the sender's permissions.
+public interface ExtensionService<Q, A> extends SenderService<Q, A> {
     /// `permissions` are for hiding parts of the response.
     A handle(Q request, ClientPermissions permissions);
 
-    /// What the request changed, for the audit log. Called if it succeeded, or if its outcome is unknown.
-    List<AdminChange> changes(Q request, short errorCode);
-
-    /// Like the other [#changes], for a service whose response tells what a successful request changed.
-    default List<AdminChange> changes(Q request, A response) {
-        return changes(request, (short) 0);
+    @Override
+    default A handle(Q request, Sender sender) {
+        return handle(request, sender.permissions());
     }
 
     /// Throws a [#denial], and writes it to the audit log, unless the client has the permission.

@@ -11,7 +11,7 @@ public final class Extensions {
     private Extensions() {}
 
     /// Serves the extension with this tag on the client listeners.
-    public static void serve(ClusterContext cluster, int tag, Supplier<ExtensionService<?, ?>> service) {
+    public static void serve(ClusterContext cluster, int tag, Supplier<SenderService<?, ?>> service) {
         Lazy<ApiHandler> handler = new Lazy<>(() -> new ExtensionHandler<>(service.get(), cluster.security()));
         cluster.apis()
                 .addExtension(

@@ -102,6 +102,11 @@ public final class InterNodeTls implements Encryption, OutboundTls {
         }
     }
 
+    /// The keys in use, for a child process that connects as this node does.
+    public KeyMaterial keys() {
+        return known().keys;
+    }
+
     private State known() {
         State now = state;
         if (now == null) throw new IllegalStateException("this node has no certificate yet");

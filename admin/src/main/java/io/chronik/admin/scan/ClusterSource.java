@@ -1,0 +1,178 @@
+package io.chronik.admin.scan;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.NodeClient;
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.record.PartitionSource;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaCache;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
+
+/// Reads a cluster as a Kafka client, from the leaders of the partitions. It connects on first use, and has one
+/// connection to a node for each thread that reads from it at the same time.
+public final class ClusterSource implements TopicSource {
+    /// Covers a failover, and a download from the object store.
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final int FETCH_WAIT_MS = 200;
+
+    private final Connections connections;
+    private final Leaders leaders;
+    private final Retries retries;
+    private final RegistryConnection registryConnection;
+    private final RegistryClient registry;
+    private final SchemaCache schemas = new SchemaCache();
+
+    /// `properties` are admin client properties.
+    public ClusterSource(Map<String, Object> properties) {
+        this(properties, PATIENCE);
+    }
+
+    /// @param patience how long a request is retried
+    public ClusterSource(Map<String, Object> properties, Duration patience) {
+        connections = new Connections(properties);
+        leaders = new Leaders(connections);
+        retries = new Retries(patience);
+        registryConnection = new RegistryConnection(properties);
+        registry = new RegistryClient(registryConnection::send);
+    }
+
+    @Override
+    public List<SourceTopic> topics() {
+        return retries.run("the list of topics", leaders::describeAll);
+    }
+
+    @Override
+    public Optional<SourceTopic> find(String name) {
+        if (!Topic.isValid(name)) return Optional.empty();
+        Optional<SourceTopic> topic = retries.run("the topic " + name, () -> leaders.describe(name));
+        if (topic.isPresent() && !topic.get().isReadable()) throw Leaders.forbidden(name);
+        return topic;
+    }
+
+    @Override
+    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+        Map<Integer, Long> ends = offsets(topic, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+        Map<Integer, Long> starts = offsets(topic, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+        return ends.entrySet().stream()
+                .map(end -> new OffsetRange(
+                        end.getKey(),
+                        Math.min(end.getValue(), requireNonNull(starts.get(end.getKey()))),
+                        end.getValue()))
+                .toList();
+    }
+
+    @Override
+    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+        long offset = requireNonNull(
+                offsets(topic, List.of(partition), Math.max(0, timestampMs)).get(partition));
+        return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+    }
+
+    @Override
+    public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+        PartitionSource.Chunk chunk = retries.run(
+                topic.name() + "-" + range.partition(),
+                () -> leaders.using(topic, () -> fetch(topic, range, maxBytes)));
+        return new RecordCursor(topic.name(), range, chunk);
+    }
+
+    @Override
+    public RecordDecoder decoder() {
+        return new RecordDecoder(registry, schemas, System::currentTimeMillis);
+    }
+
+    @Override
+    public RegistryClient registry() {
+        return registry;
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+        registryConnection.close();
+    }
+
+    private Map<Integer, Long> offsets(SourceTopic topic, Collection<Integer> partitions, long timestamp) {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        return retries.run(
+                "the topic " + topic.name(),
+                () -> leaders.using(topic, () -> {
+                    partitions.stream()
+                            .filter(partition -> !offsets.containsKey(partition))
+                            .distinct()
+                            .collect(Collectors.groupingBy(partition -> leaders.of(topic, partition)))
+                            .forEach((leader, led) -> listOffsets(leader, topic, led, timestamp, offsets));
+                    return offsets;
+                }));
+    }
+
+    private void listOffsets(
+            Node leader, SourceTopic topic, List<Integer> partitions, long timestamp, Map<Integer, Long> into) {
+        var asked = new ListOffsetsTopic().setName(topic.name());
+        for (int partition : partitions)
+            asked.partitions()
+                    .add(new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp));
+        var request = ListOffsetsRequest.Builder.forConsumer(true, IsolationLevel.READ_COMMITTED)
+                .setTargetTimes(List.of(asked));
+        for (var response : connections
+                .send(leader, request, ListOffsetsResponse.class)
+                .topics()
+                .getFirst()
+                .partitions()) {
+            NodeClient.check(response.errorCode(), null, "partition " + response.partitionIndex());
+            into.put(response.partitionIndex(), response.offset());
+        }
+    }
+
+    private PartitionSource.Chunk fetch(SourceTopic topic, OffsetRange range, int maxBytes) {
+        var partition = new TopicPartition(topic.name(), range.partition());
+        var asked = new FetchRequest.PartitionData(topic.id(), range.start(), -1, maxBytes, Optional.empty());
+        // By topic id, so that a topic that is deleted and created again is never read as one.
+        var request = FetchRequest.Builder.forConsumer(
+                        ApiKeys.FETCH.latestVersion(), FETCH_WAIT_MS, 1, Map.of(partition, asked))
+                .isolationLevel(IsolationLevel.READ_COMMITTED)
+                .setMaxBytes(maxBytes);
+        var whole = connections
+                .send(leaders.of(topic, range.partition()), request, FetchResponse.class)
+                .data();
+        Errors.forCode(whole.errorCode()).maybeThrow();
+        if (whole.responses().isEmpty()) throw new Retries.Throttled(whole.throttleTimeMs());
+        var response = whole.responses().getFirst().partitions().getFirst();
+        if (response.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            throw new OffsetOutOfRangeException(
+                    "offset " + range.start() + " is no longer in the log; retention or a deletion has removed it");
+        }
+        Errors.forCode(response.errorCode()).maybeThrow();
+        MemoryRecords batches = (MemoryRecords) FetchResponse.recordsOrFail(response);
+        // Otherwise an empty response would pass for the end of the range.
+        if (batches.sizeInBytes() == 0)
+            throw Errors.OFFSET_NOT_AVAILABLE.exception("offset " + range.start() + " is not available");
+        return new PartitionSource.Chunk(
+                batches, requireNonNullElse(response.abortedTransactions(), List.of()), response.logStartOffset());
+    }
+}

@@ -1,0 +1,100 @@
+package io.chronik.admin.scan;
+
+import io.chronik.admin.Failure;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/// Describes topics, and remembers the leaders of their partitions until a request fails. Thread-safe.
+final class Leaders {
+    private final Connections connections;
+    private final Map<Uuid, Map<Integer, Node>> byTopic = new ConcurrentHashMap<>();
+
+    Leaders(Connections connections) {
+        this.connections = connections;
+    }
+
+    static Failure forbidden(String topic) {
+        return new Failure(
+                "Not authorized to read the topic " + topic + ": that needs the permission READ on it.",
+                new TopicAuthorizationException(Set.of(topic)));
+    }
+
+    List<SourceTopic> describeAll() {
+        return metadata(new MetadataRequestData().setTopics(null)).data().topics().stream()
+                .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                .map(Leaders::describe)
+                .sorted(Comparator.comparing(SourceTopic::name))
+                .toList();
+    }
+
+    /// A topic that the principal may not describe is reported as not readable, whether it exists or not.
+    Optional<SourceTopic> describe(String name) {
+        var request = new MetadataRequestData();
+        request.topics().add(new MetadataRequestData.MetadataRequestTopic().setName(name));
+        MetadataResponse response = metadata(request);
+        MetadataResponseTopic topic = response.data().topics().iterator().next();
+        Errors error = Errors.forCode(topic.errorCode());
+        if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) return Optional.empty();
+        if (error == Errors.TOPIC_AUTHORIZATION_FAILED)
+            return Optional.of(new SourceTopic(name, Uuid.ZERO_UUID, 0, false, false));
+        error.maybeThrow();
+        Map<Integer, Node> leaders = new HashMap<>();
+        for (var partition : topic.partitions()) {
+            Node leader = response.brokersById().get(partition.leaderId());
+            if (leader != null) leaders.put(partition.partitionIndex(), leader);
+        }
+        byTopic.put(topic.topicId(), leaders);
+        return Optional.of(describe(topic));
+    }
+
+    Node of(SourceTopic topic, int partition) {
+        Map<Integer, Node> leaders = byTopic.get(topic.id());
+        if (leaders == null) {
+            Optional<SourceTopic> current = describe(topic.name());
+            if (current.isPresent() && current.get().id().equals(Uuid.ZERO_UUID)) throw forbidden(topic.name());
+            if (current.filter(found -> found.id().equals(topic.id())).isEmpty())
+                throw new Failure("the topic has been deleted");
+            leaders = byTopic.getOrDefault(topic.id(), Map.of());
+        }
+        Node leader = leaders.get(partition);
+        if (leader == null) throw Errors.LEADER_NOT_AVAILABLE.exception("partition " + partition + " has no leader");
+        return leader;
+    }
+
+    /// Runs requests to the topic's leaders, and forgets those if one fails.
+    <T> T using(SourceTopic topic, Supplier<T> requests) {
+        try {
+            return requests.get();
+        } catch (Failure | KafkaException e) {
+            byTopic.remove(topic.id());
+            throw e;
+        }
+    }
+
+    private MetadataResponse metadata(MetadataRequestData request) {
+        request.setAllowAutoTopicCreation(false).setIncludeTopicAuthorizedOperations(true);
+        return connections.sendToAny(new MetadataRequest.Builder(request), MetadataResponse.class);
+    }
+
+    private static SourceTopic describe(MetadataResponseTopic topic) {
+        boolean isReadable = (topic.topicAuthorizedOperations() & (1 << AclOperation.READ.code())) != 0;
+        return new SourceTopic(
+                topic.name(), topic.topicId(), topic.partitions().size(), topic.isInternal(), isReadable);
+    }
+}

@@ -1,0 +1,44 @@
+package io.chronik.admin.scan;
+
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The committed records of the topics that one principal may read. Thread-safe.
+///
+/// Every method blocks, and retries while leaders change. If it cannot answer in time, it throws a `Failure` that names
+/// the
+/// partition. If Kafka has an exception for the reason, such as `TopicAuthorizationException`, that is the cause. An
+/// interrupt ends the wait with a `Failure` too.
+public interface TopicSource extends AutoCloseable {
+    /// The topics that the principal may describe, sorted by name. Internal topics are included.
+    List<SourceTopic> topics();
+
+    /// Empty if there is no topic of exactly this name. Fails unless the principal may read the topic.
+    Optional<SourceTopic> find(String name);
+
+    /// From the log start offset to the last stable offset, for each partition in order. The ends include every
+    /// committed
+    /// record that was acknowledged before the call.
+    List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions);
+
+    /// The offset of the first committed or aborted record whose timestamp is at least `timestampMs`.
+    OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs);
+
+    /// Reads the beginning of a range that is not empty: about `maxBytes`, and at least one batch. Continue at
+    /// [RecordCursor#nextOffset]. If the start of the range has been deleted, the cause of the failure is an
+    /// `OffsetOutOfRangeException`.
+    RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes);
+
+    /// Decodes records that have a schema, with the principal's permissions in the schema registry.
+    RecordDecoder decoder();
+
+    /// The schema registry, with the principal's permissions.
+    RegistryClient registry();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,22 @@
+package io.chronik.admin.search;
+
+import io.chronik.admin.extension.Extension;
+import java.util.List;
+
+/// The requests about search indexes. Bodies are the JSON of Elasticsearch's API.
+public sealed interface SearchRequest {
+    int TAG = 30_110;
+    Extension<SearchRequest, SearchResponse> EXTENSION =
+            new Extension<>(TAG, "search", SearchRequest.class, SearchResponse.class);
+
+    /// Like `POST /TOPICS/_search`.
+    ///
+    /// @param topics names, or patterns with `*`. If empty, all indexed topics that the client may read.
+    record Search(List<String> topics, String body) implements SearchRequest {}
+
+    /// Like `GET /TOPICS/_mapping`.
+    record Mapping(List<String> topics) implements SearchRequest {}
+
+    /// Lists the indexes of the topics that the client may describe, on all nodes.
+    record Status() implements SearchRequest {}
+}

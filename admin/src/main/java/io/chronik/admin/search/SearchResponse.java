@@ -1,0 +1,11 @@
+package io.chronik.admin.search;
+
+import java.util.List;
+
+public sealed interface SearchResponse {
+    /// The HTTP status and the body that Elasticsearch's API has for the request, also for an error.
+    record Reply(int status, String json) implements SearchResponse {}
+
+    /// One entry for each topic and each node that keeps its index.
+    record Indexes(List<IndexStatus> indexes) implements SearchResponse {}
+}

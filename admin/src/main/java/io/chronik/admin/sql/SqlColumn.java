@@ -1,0 +1,4 @@
+package io.chronik.admin.sql;
+
+/// @param type as DuckDB writes it, such as `BIGINT`, `DECIMAL(15,2)` or `STRUCT(a VARCHAR)[]`
+public record SqlColumn(String name, String type) {}

@@ -1,0 +1,32 @@
+package io.chronik.admin.sql;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/// What a query has read so far.
+///
+/// @param offsetsPlanned the offsets that its scans cover after pruning; with `offsetsDone`, this gives the progress
+/// @param bytesRead from the log, including the samples from which columns were inferred
+/// @param parquetRecords the part of `recordsRead` that came from Parquet copies
+public record SqlStats(
+        long elapsedMs,
+        long offsetsPlanned,
+        long offsetsDone,
+        long recordsRead,
+        long bytesRead,
+        long parquetRecords,
+        List<Topic> topics) {
+    public static final SqlStats NONE = new SqlStats(0, 0, 0, 0, 0, 0, List.of());
+
+    /// @param endOffsets the fixed end of each partition that the query reads
+    /// @param undecodableRecords records whose value is neither JSON nor valid for its schema; their typed columns
+    ///     are NULL
+    /// @param mismatchedValues values that do not fit the type of their column, and are NULL
+    /// @param notes for the user, such as the position and reason of the first undecodable record
+    public record Topic(
+            String name,
+            SortedMap<Integer, Long> endOffsets,
+            long undecodableRecords,
+            long mismatchedValues,
+            List<String> notes) {}
+}

@@ -1,0 +1,22 @@
+package io.chronik.search.protocol;
+
+import io.chronik.admin.search.SearchResponse;
+import io.chronik.server.child.ChildProtocol;
+import io.chronik.server.child.ClusterAccess;
+import java.util.List;
+
+/// What a node asks of its search process. The node has checked the ACLs, and has resolved the topics.
+public sealed interface SearchCall {
+    ChildProtocol<SearchCall, SearchResponse> PROTOCOL = new ChildProtocol<>(SearchCall.class, SearchResponse.class);
+
+    /// Sets the indexes to keep, and deletes all others. The node repeats it every second or so, and gets
+    /// [SearchResponse.Indexes]. It does not wait for indexing.
+    ///
+    /// @param access as the node itself
+    record Assign(ClusterAccess access, IndexingSettings settings, List<IndexSpec> indexes) implements SearchCall {}
+
+    /// @param access as the client, for reading the hits from the log
+    record Search(ClusterAccess access, List<String> topics, String body) implements SearchCall {}
+
+    record Mapping(List<String> topics) implements SearchCall {}
+}

@@ -1,0 +1,10 @@
+package io.chronik.sql.protocol;
+
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.server.authorization.Caller;
+
+/// The queries of one node, for all ways of asking. Thread-safe.
+public interface SqlQueries {
+    /// Authorizes, audits and queues the query, which reads with the caller's ACLs and quotas. Does not wait for it.
+    RunningQuery start(Caller caller, SqlQuery query);
+}
