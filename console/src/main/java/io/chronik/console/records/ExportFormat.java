@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Json;
 import io.chronik.admin.record.FoundRecord;
+import io.chronik.admin.sql.CsvCells;
 import io.chronik.server.http.protocol.Response;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The formats in which complete records are sent.
@@ -23,12 +23,6 @@ enum ExportFormat {
     JSON_LINES,
     /// RFC 4180, for spreadsheets.
     CSV;
-
-    /// The start of a cell that a spreadsheet would run as a formula, even after white space.
-    private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{C}]*+[=+\\-@＝＋－＠]");
-
-    /// A formula after a semicolon, tab or line break, at which some spreadsheets start a new cell.
-    private static final Pattern INNER_FORMULA = Pattern.compile("([;\\t\\r\\n])(?=[ \"]{0,20}[=+\\-@])");
 
     String type() {
         return switch (this) {
@@ -62,8 +56,7 @@ enum ExportFormat {
     }
 
     static String cell(String text) {
-        String inner = INNER_FORMULA.matcher(text).replaceAll("$1'");
-        return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + inner.replace("\"", "\"\"") + "\"";
+        return CsvCells.quoted(text);
     }
 
     private static Map<String, @Nullable Object> consumed(String topic, FoundRecord record) {
