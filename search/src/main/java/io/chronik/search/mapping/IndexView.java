@@ -1,0 +1,43 @@
+package io.chronik.search.mapping;
+
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.index.IndexReader;
+
+/// One topic's index at one moment. It holds files open until it is closed.
+public interface IndexView extends AutoCloseable {
+    String topic();
+
+    Uuid topicId();
+
+    /// Records that were deleted or replaced are deleted documents. Nothing is stored: see [RecordAddress].
+    IndexReader reader();
+
+    Mapping mapping();
+
+    /// The analyzer of all text fields.
+    Analyzer analyzer();
+
+    /// Empty if the topic has no vector settings.
+    Optional<VectorField> vectors();
+
+    /// Embeds a query's text with the model of the index. Blocks for at most the endpoint's timeout.
+    ///
+    /// @throws SearchRefused if no endpoint is configured, or it fails
+    float[] embed(String text);
+
+    /// Whether the index has reached the end of the log since it was opened.
+    boolean isReady();
+
+    @Override
+    void close();
+
+    /// The indexes of a node. Thread-safe.
+    interface Source {
+        /// The view includes the records that were acknowledged before the call, unless the indexer is behind.
+        ///
+        /// @throws SearchRefused if the node has no open index of the topic
+        IndexView open(String topic);
+    }
+}

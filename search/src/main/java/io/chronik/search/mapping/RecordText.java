@@ -1,0 +1,66 @@
+package io.chronik.search.mapping;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.schema.Decoded;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// A record's key, value and headers as text.
+///
+/// @param key JSON if it has a schema; null if it is null or binary
+/// @param value JSON if it has a schema; null if it is null or undecodable
+/// @param isUndecodable whether the value is neither UTF-8 text nor valid for its schema
+/// @param headers those whose value is text
+public record RecordText(
+        @Nullable String key, @Nullable String value, boolean isUndecodable, List<Map.Entry<String, String>> headers) {
+
+    /// Does not change the positions of the buffers.
+    public static RecordText decode(
+            RecordDecoder decoder,
+            String topic,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            List<Header> headers) {
+        List<Map.Entry<String, String>> texts = new ArrayList<>();
+        for (Header header : headers) {
+            String text = header.value() == null ? null : text(ByteBuffer.wrap(header.value()));
+            if (text != null) texts.add(Map.entry(header.key(), text));
+        }
+        String valueText = decode(decoder, topic, RecordPart.VALUE, value, headers);
+        return new RecordText(
+                decode(decoder, topic, RecordPart.KEY, key, headers),
+                valueText,
+                value != null && valueText == null,
+                texts);
+    }
+
+    private static @Nullable String decode(
+            RecordDecoder decoder, String topic, RecordPart part, @Nullable ByteBuffer data, List<Header> headers) {
+        if (data == null) return null;
+        ByteBuffer schemaId = null;
+        for (Header header : headers) {
+            if (header.key().equals(part.header()) && header.value() != null)
+                schemaId = ByteBuffer.wrap(header.value());
+        }
+        return switch (decoder.decode(topic, part, schemaId, data.duplicate())) {
+            case Decoded.AsJson decoded -> decoded.json();
+            case Decoded.Plain _ -> text(data);
+            case Decoded.Undecodable _ -> null;
+        };
+    }
+
+    /// Null unless the bytes are UTF-8 without NUL.
+    private static @Nullable String text(ByteBuffer bytes) {
+        String text = Utils.utf8(bytes.duplicate(), bytes.remaining());
+        boolean isValid = text.indexOf('\uFFFD') < 0 || UTF_8.encode(text).equals(bytes);
+        return isValid && text.indexOf(0) < 0 ? text : null;
+    }
+}

@@ -1,0 +1,29 @@
+package io.chronik.search.mapping;
+
+/// A search that an index cannot serve. The message is for the user.
+public final class SearchRefused extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+    private final String type;
+
+    public SearchRefused(int status, String type, String reason) {
+        super(reason, null, false, false);
+        this.status = status;
+        this.type = type;
+    }
+
+    public static SearchRefused invalid(String reason) {
+        return new SearchRefused(400, "illegal_argument_exception", reason);
+    }
+
+    /// The HTTP status.
+    public int status() {
+        return status;
+    }
+
+    /// The error's type in Elasticsearch's API.
+    public String type() {
+        return type;
+    }
+}
