@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 /// method waits
 /// for the child, except [#close]. Thread-safe.
 public final class ChildProcess<Q, A> implements AutoCloseable {
+    /// One of the reasons of [#ended].
+    public static final String OUT_OF_HEAP = "it ran out of Java heap";
+
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
     private static final long EXIT_WAIT_MS = 5_000;
     private static final int MAX_LINE_CHARS = 2_000;
@@ -191,7 +194,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     }
 
     private static String describe(int status) {
-        if (status == EXIT_OUT_OF_MEMORY) return "it ran out of Java heap";
+        if (status == EXIT_OUT_OF_MEMORY) return OUT_OF_HEAP;
         if (status > EXIT_SIGNAL_BASE) return "it was killed by signal " + (status - EXIT_SIGNAL_BASE);
         return "it exited with status " + status + "; see the node's log";
     }

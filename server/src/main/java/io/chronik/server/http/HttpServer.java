@@ -68,7 +68,8 @@ public final class HttpServer implements AutoCloseable {
                     received.query(),
                     received.headers(),
                     received.body(),
-                    proxies.client(received.client(), received.headers()));
+                    proxies.client(received.client(), received.headers()),
+                    received.waiter());
         } catch (HttpError error) {
             return reject(error, received.path());
         }

@@ -145,9 +145,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
                 head.query(),
                 request.headers(),
                 body.content(),
-                new Request.Client(channel.remoteAddress().getAddress(), isEncrypted(), head.host(), false));
+                new Request.Client(channel.remoteAddress().getAddress(), isEncrypted(), head.host(), false),
+                this::isClientWaiting);
         boolean isLast = request.protocolVersion().equals(HttpVersion.HTTP_1_0) || !HttpUtil.isKeepAlive(request);
         respond(() -> port.handler().respond(whole), isLast);
+    }
+
+    private boolean isClientWaiting() {
+        lastSentNs = System.nanoTime();
+        if (!channel.isActive() || gate.isInputOver()) return false;
+        try {
+            channel.eventLoop().execute(gate::readAhead);
+            return true;
+        } catch (RejectedExecutionException closing) {
+            return false;
+        }
     }
 
     private boolean isEncrypted() {

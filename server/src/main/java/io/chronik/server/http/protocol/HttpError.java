@@ -2,6 +2,7 @@ package io.chronik.server.http.protocol;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Ends a request with an error status. The message is one line for a person, and is sent to the client.
@@ -30,6 +31,10 @@ public final class HttpError extends RuntimeException {
 
     public int status() {
         return status;
+    }
+
+    public Optional<Object> detail(String name) {
+        return Optional.ofNullable(details.get(name));
     }
 
     public Response toJson() {

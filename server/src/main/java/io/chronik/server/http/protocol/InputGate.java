@@ -22,7 +22,7 @@ final class InputGate extends ChannelInboundHandlerAdapter {
     private final Listener listener;
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>();
     private boolean isPaused;
-    private boolean isInputOver;
+    private volatile boolean isInputOver;
 
     @SuppressWarnings("NullAway.Init")
     private ChannelHandlerContext context;
@@ -39,6 +39,16 @@ final class InputGate extends ChannelInboundHandlerAdapter {
     void pause() {
         isPaused = true;
         context.channel().config().setAutoRead(false);
+    }
+
+    /// Without epoll, only a read notices that the client has closed the connection. At most one read is held.
+    void readAhead() {
+        if (isPaused && held.isEmpty() && !isInputOver) context.read();
+    }
+
+    /// Any thread.
+    boolean isInputOver() {
+        return isInputOver;
     }
 
     void resume() {

@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /// An HTTP request. `path` and `query` are still percent-encoded; `query` is empty when there is none.
-public record Request(String method, String path, String query, HttpHeaders headers, ByteBuffer body, Client client) {
+public record Request(
+        String method, String path, String query, HttpHeaders headers, ByteBuffer body, Client client, Waiter waiter) {
     /// The methods that the server implements.
     public static final String METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
 
@@ -19,6 +20,18 @@ public record Request(String method, String path, String query, HttpHeaders head
             boolean isEncrypted,
             @Nullable String host,
             boolean isForwarded) {}
+
+    /// The client's end of the connection, for a handler that works for a long time.
+    public interface Waiter {
+        /// False once the client has closed the connection, or its sending side. Each call counts as progress of
+        /// the response, so the handler needs a deadline of its own. Any thread.
+        boolean isWaiting();
+    }
+
+    /// A request without a connection.
+    public Request(String method, String path, String query, HttpHeaders headers, ByteBuffer body, Client client) {
+        this(method, path, query, headers, body, client, () -> true);
+    }
 
     /// Empty if the header is absent.
     public String header(String name) {

@@ -1,0 +1,56 @@
+package io.chronik.sql;
+
+import io.chronik.admin.sql.SqlRequest;
+import io.chronik.base.Lazy;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.protocol.HttpError;
+import io.chronik.sql.http.SqlRoutes;
+import io.chronik.sql.node.NodeQueries;
+import io.chronik.sql.node.QueryMetrics;
+import io.chronik.sql.node.SqlService;
+import io.chronik.sql.process.EngineProcesses;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Adds SQL to a node. Everything else is loaded by the first query.
+public final class SqlFeature implements Feature {
+    private final Lazy<EngineProcesses> processes =
+            new Lazy<>(() -> new EngineProcesses(cluster().node().config()));
+    private final Lazy<NodeQueries> queries = new Lazy<>(() -> new NodeQueries(cluster(), processes.get()));
+    private volatile @Nullable ClusterContext cluster;
+
+    @Override
+    public String name() {
+        return "sql";
+    }
+
+    @Override
+    public void configure(NodeContext node) {
+        node.router().addLazily(List.of("/v1/sql", "/_sql"), () -> SqlRoutes.routes(() -> queries.get()));
+        node.metrics().register(families -> QueryMetrics.collect(families, queries.ifBuilt(), processes.ifBuilt()));
+    }
+
+    @Override
+    public void install(ClusterContext context) {
+        cluster = context;
+        context.node().lifecycle().onStop(processes);
+        context.node().lifecycle().onStop(queries);
+        Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(queries.get()));
+    }
+
+    @Override
+    public void start(ServingContext serving) {
+        // Registered again, so that queries end before the replicas close.
+        serving.node().lifecycle().onStop(queries);
+    }
+
+    private ClusterContext cluster() {
+        ClusterContext installed = cluster;
+        if (installed == null) throw new HttpError(503, "this node is still starting");
+        return installed;
+    }
+}

@@ -1,0 +1,52 @@
+package io.chronik.sql.http;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.sql.SqlColumn;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.sql.protocol.RunningQuery;
+import io.chronik.sql.protocol.SqlQueries;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs queries in the name of an HTTP client.
+final class HttpQueries {
+    static final long MAX_NUMBER = 999_999_999_999_999L;
+    static final Parameter QUERY = Parameter.of("query", Parameter.Type.LONG_TEXT, "One SQL statement.")
+            .required();
+    static final Parameter TOPIC = Parameter.text("topic", "The name of the topic.");
+
+    private final Supplier<SqlQueries> queries;
+
+    HttpQueries(Supplier<SqlQueries> queries) {
+        this.queries = queries;
+    }
+
+    RunningQuery start(Call call, SqlQuery query) {
+        return queries.get()
+                .start(Caller.ofHttp(call.principal(), call.request().client().address()), query);
+    }
+
+    List<String> tables(Call call) {
+        return rows(call, "SHOW TABLES").stream()
+                .map(row -> requireNonNull(row.getFirst()))
+                .toList();
+    }
+
+    /// Of the topic that the call names.
+    List<SqlColumn> columns(Call call) {
+        String topic = call.parameters().text("topic");
+        return rows(call, "DESCRIBE \"" + topic.replace("\"", "\"\"") + "\"").stream()
+                .map(row -> new SqlColumn(requireNonNull(row.get(0)), requireNonNull(row.get(1))))
+                .toList();
+    }
+
+    /// Only for statements whose result is small.
+    List<List<@Nullable String>> rows(Call call, String statement) {
+        return QueryResponse.rowsOf(start(call, SqlQuery.of(statement)), call.request());
+    }
+}

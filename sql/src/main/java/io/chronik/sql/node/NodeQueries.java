@@ -1,0 +1,177 @@
+package io.chronik.sql.node;
+
+import io.chronik.admin.sql.SqlError;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.admin.sql.SqlStats;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.authorization.ResourcePermission;
+import io.chronik.server.child.ClusterAccess;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.protocol.QueryCall;
+import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.protocol.RunningQuery;
+import io.chronik.sql.protocol.SqlQueries;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Admits the queries of one node, runs them in its pool of children, and writes them to the audit log.
+public final class NodeQueries implements SqlQueries, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeQueries.class);
+    static final String TIMEOUT = "chronik.sql.timeout.ms";
+    static final String UNREAD_TIMEOUT = "chronik.sql.unread.timeout.ms";
+    private static final String ENABLE = "chronik.sql.enable";
+    private static final String GRANT_REQUIRED = "chronik.sql.grant.required";
+    private static final String CONCURRENT = "chronik.sql.max.concurrent.queries";
+    private static final String QUEUED = "chronik.sql.max.queued.queries";
+
+    /// The group whose READ permission grants SQL, and the client id of callers that have none.
+    private static final String NAME = "chronik-sql";
+
+    private static final int MAX_LOGGED_CHARS = 4_000;
+    private static final SqlError SHUTTING_DOWN = new SqlError(SqlError.Kind.UNAVAILABLE, "the node is shutting down");
+
+    /// The messages of other errors can quote records, which do not belong in the log.
+    private static final Set<SqlError.Kind> LOGGED_ERRORS =
+            Set.of(SqlError.Kind.NOT_AUTHORIZED, SqlError.Kind.UNAVAILABLE, SqlError.Kind.ENGINE);
+
+    private final ClusterContext cluster;
+    private final NodeSettings settings;
+    private final QueryLimits limits;
+    private final ChildPool pool;
+    private final QueryMetrics metrics;
+    private final AtomicLong lastId = new AtomicLong();
+
+    /// The queries that wait, run, or have a page that was not read. Guarded by this object's monitor, like
+    /// `isClosed`.
+    private final Set<PageSlot> admitted = new HashSet<>();
+
+    private boolean isClosed;
+
+    public NodeQueries(ClusterContext cluster, EngineProcesses processes) {
+        this.cluster = cluster;
+        settings = cluster.node().config().settings();
+        limits = processes.limits();
+        pool = new ChildPool(
+                processes,
+                cluster.node().lanes().lane("sql"),
+                settings.number(CONCURRENT),
+                settings.longNumber("chronik.sql.idle.ms"));
+        metrics = new QueryMetrics(pool);
+    }
+
+    @Override
+    public RunningQuery start(Caller caller, SqlQuery query) {
+        PageSlot slot = new PageSlot();
+        Optional<SqlError> rejection = denial(caller).or(() -> admit(slot));
+        if (rejection.isPresent()) {
+            slot.stop(rejection.get());
+            metrics.onEnded(rejection, SqlStats.NONE);
+            return slot;
+        }
+        ChildPool.Turn turn = pool.enter();
+        Thread.ofVirtual().name("chronik-sql-query").start(() -> {
+            try {
+                run(caller, query, slot, turn);
+            } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("a query failed unexpectedly");
+                slot.stop(new SqlError(SqlError.Kind.ENGINE, "internal error; see the node's log"));
+            } finally {
+                forget(slot);
+            }
+        });
+        return slot;
+    }
+
+    private Optional<SqlError> denial(Caller caller) {
+        if (!settings.flag(ENABLE))
+            return Optional.of(
+                    new SqlError(SqlError.Kind.NOT_SUPPORTED, "SQL is disabled on this node (" + ENABLE + ")"));
+        ResourcePermission grant =
+                Permission.of(ResourceType.GROUP, AclOperation.READ).on(NAME);
+        if (!settings.flag(GRANT_REQUIRED)
+                || cluster.security().permissionsOf(caller).authorize(grant)) return Optional.empty();
+        return Optional.of(new SqlError(
+                SqlError.Kind.NOT_AUTHORIZED,
+                caller.principal() + " is not authorized to run SQL: it needs READ on the group " + NAME + " ("
+                        + GRANT_REQUIRED + ")"));
+    }
+
+    private synchronized Optional<SqlError> admit(PageSlot slot) {
+        if (isClosed) return Optional.of(SHUTTING_DOWN);
+        // A query that was read to its end, or stopped, only waits for its child to be released.
+        admitted.removeIf(PageSlot::isOver);
+        if (admitted.size() >= settings.number(CONCURRENT) + settings.number(QUEUED))
+            return Optional.of(new SqlError(
+                    SqlError.Kind.BUSY,
+                    "this node is busy: " + admitted.size() + " queries are running or waiting (" + CONCURRENT + ", "
+                            + QUEUED + "); try again"));
+        admitted.add(slot);
+        return Optional.empty();
+    }
+
+    private synchronized void forget(PageSlot slot) {
+        admitted.remove(slot);
+    }
+
+    private void run(Caller caller, SqlQuery query, PageSlot slot, ChildPool.Turn turn) {
+        long id = lastId.incrementAndGet();
+        long timeoutMs =
+                Math.min(settings.longNumber(TIMEOUT), query.timeoutMs().orElse(Long.MAX_VALUE));
+        QueryRun run = new QueryRun(pool, slot, timeoutMs, settings.longNumber(UNREAD_TIMEOUT));
+        String text = query.text();
+        audit(
+                caller,
+                event("SQL query received", id)
+                        .with(
+                                "text",
+                                text.length() > MAX_LOGGED_CHARS ? text.substring(0, MAX_LOGGED_CHARS) + "..." : text));
+        String clientId = caller.clientId().isEmpty() ? NAME : caller.clientId();
+        Optional<SqlError> error = run.run(
+                turn, () -> new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits));
+        SqlStats stats = slot.stats();
+        metrics.onEnded(error, stats);
+        AdminChange ended = event("SQL query ended", id)
+                .with("outcome", QueryMetrics.outcome(error))
+                .with(
+                        "topics",
+                        stats.topics().stream().map(SqlStats.Topic::name).collect(Collectors.joining(",")))
+                .with("records", stats.recordsRead())
+                .with("elapsedMs", stats.elapsedMs());
+        audit(
+                caller,
+                error.filter(each -> LOGGED_ERRORS.contains(each.kind()))
+                        .map(each -> ended.with("reason", each.message()))
+                        .orElse(ended));
+        run.awaitReader();
+    }
+
+    private static AdminChange event(String what, long id) {
+        return AdminChange.of(what, Errors.NONE.code()).with("query", id);
+    }
+
+    private void audit(Caller caller, AdminChange event) {
+        var _ = cluster.security().audit(caller, event);
+    }
+
+    QueryMetrics metrics() {
+        return metrics;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        admitted.forEach(slot -> slot.stop(SHUTTING_DOWN));
+    }
+}

@@ -1,0 +1,146 @@
+package io.chronik.sql.node;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.sql.SqlError;
+import io.chronik.admin.sql.SqlPage;
+import io.chronik.server.child.ChildEnded;
+import io.chronik.sql.process.EngineProcess;
+import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.protocol.QueryCall;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/// Takes one query from the queue through a child to its reader. It blocks, so it has a thread of its own.
+final class QueryRun {
+    /// How long a child may take to end a query before it is killed.
+    private static final long GRACE_MS = 2_000;
+
+    private final ChildPool pool;
+    private final PageSlot slot;
+    private final long timeoutMs;
+    private final long unreadTimeoutMs;
+
+    /// The request that the child has not answered yet, if any.
+    private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
+
+    QueryRun(ChildPool pool, PageSlot slot, long timeoutMs, long unreadTimeoutMs) {
+        this.pool = pool;
+        this.slot = slot;
+        this.timeoutMs = timeoutMs;
+        this.unreadTimeoutMs = unreadTimeoutMs;
+    }
+
+    /// Returns the query's error, if any, when its child is free again. `start` is called when the query's turn has
+    /// come, because the node's keys may change meanwhile.
+    Optional<SqlError> run(ChildPool.Turn turn, Supplier<QueryCall> start) {
+        try {
+            if (!await(turn, " in the queue, behind other queries (chronik.sql.max.concurrent.queries)"))
+                return stopped();
+            EngineProcess<QueryCall, SqlPage> child = pool.take();
+            try {
+                return readPages(child, start.get());
+            } finally {
+                release(child);
+            }
+        } catch (Failure e) {
+            slot.stop(new SqlError(SqlError.Kind.ENGINE, String.valueOf(e.getMessage())));
+            return stopped();
+        } finally {
+            pool.leave(turn);
+        }
+    }
+
+    private Optional<SqlError> readPages(EngineProcess<QueryCall, SqlPage> child, QueryCall start) {
+        for (QueryCall call = start; !slot.stopped().isDone(); call = new QueryCall.Next()) {
+            CompletableFuture<SqlPage> response = child.send(call);
+            pending = response;
+            if (!await(response, "")) break;
+            if (response.isCompletedExceptionally()) {
+                slot.stop(errorOf(response.exceptionNow(), child));
+                break;
+            }
+            SqlPage page = response.resultNow();
+            slot.put(page);
+            if (page.isLast()) return page.error();
+            if (!slot.awaitEmpty(Math.min(unreadTimeoutMs, leftMs())))
+                slot.stop(leftMs() <= 0 ? timeout("") : unread());
+        }
+        return stopped();
+    }
+
+    /// Drops the last page if its reader does not come for it.
+    void awaitReader() {
+        if (!slot.awaitEmpty(unreadTimeoutMs)) slot.stop(unread());
+    }
+
+    /// False if the query was stopped or timed out first.
+    private boolean await(CompletableFuture<?> event, String where) {
+        // Not `anyOf`, which would leave a callback on the long-lived future for each page.
+        while (!slot.stopped().isDone()) {
+            if (leftMs() <= 0) slot.stop(timeout(where));
+            else if (completesWithin(event, Math.min(leftMs(), QueryCall.WAIT.toMillis()))) return true;
+        }
+        return false;
+    }
+
+    private void release(EngineProcess<QueryCall, SqlPage> child) {
+        if (!endsQuery(child)) child.kill("it did not end a query in time");
+        else if (child.isBloated()) child.kill("it kept too much memory");
+        if (child.isAlive()) pool.putBack(child);
+        else child.close();
+    }
+
+    /// Waits for the pending request first, because a child handles requests in any order.
+    private boolean endsQuery(EngineProcess<QueryCall, SqlPage> child) {
+        if (!completesWithin(pending, GRACE_MS) || pending.isCompletedExceptionally()) return false;
+        CompletableFuture<SqlPage> ended = child.send(new QueryCall.End());
+        return completesWithin(ended, GRACE_MS) && !ended.isCompletedExceptionally();
+    }
+
+    private static boolean completesWithin(CompletableFuture<?> event, long waitMs) {
+        try {
+            event.get(waitMs, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            // The state of the future tells.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return event.isDone();
+    }
+
+    private long leftMs() {
+        return timeoutMs - slot.elapsedMs();
+    }
+
+    private Optional<SqlError> stopped() {
+        return Optional.of(slot.stopped().join());
+    }
+
+    private SqlError timeout(String where) {
+        return new SqlError(
+                SqlError.Kind.TIMEOUT,
+                "the query timed out after " + timeoutMs + " ms" + where + "; the longest allowed time is set by "
+                        + NodeQueries.TIMEOUT);
+    }
+
+    private SqlError unread() {
+        return new SqlError(
+                SqlError.Kind.CANCELLED,
+                "the query was cancelled, because its result was not read for " + unreadTimeoutMs + " ms ("
+                        + NodeQueries.UNREAD_TIMEOUT + ")");
+    }
+
+    private static SqlError errorOf(Throwable failure, EngineProcess<?, ?> child) {
+        if (child.ranOutOfMemory())
+            return new SqlError(
+                    SqlError.Kind.OUT_OF_MEMORY,
+                    "the query ran out of memory, and its process was ended: " + failure.getMessage()
+                            + "; make the query smaller, or raise " + EngineProcesses.MEMORY);
+        String subject = failure instanceof ChildEnded ? "the query's process ended: " : "the query failed: ";
+        return new SqlError(SqlError.Kind.ENGINE, subject + failure.getMessage());
+    }
+}

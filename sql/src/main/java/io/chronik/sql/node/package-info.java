@@ -1,0 +1,6 @@
+/// Runs the queries of a node in a pool of child processes, with their authorization, deadlines and audit log
+/// (ADR 0107). Start at [io.chronik.sql.node.NodeQueries].
+@NullMarked
+package io.chronik.sql.node;
+
+import org.jspecify.annotations.NullMarked;

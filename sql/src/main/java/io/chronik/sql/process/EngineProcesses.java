@@ -1,0 +1,138 @@
+package io.chronik.sql.process;
+
+import io.chronik.admin.Failure;
+import io.chronik.server.child.ChildEnded;
+import io.chronik.server.child.ChildLaunch;
+import io.chronik.server.child.ChildProcess;
+import io.chronik.server.child.ChildProtocol;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.sql.protocol.QueryLimits;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.JarURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// Starts the children of one node that run DuckDB. Thread-safe.
+public final class EngineProcesses implements AutoCloseable {
+    public static final String MEMORY = "chronik.sql.memory.bytes";
+    static final String LIBRARY_DIRECTORY = "chronik.sql.library.dir";
+    private static final String THREADS = "chronik.sql.threads";
+    private static final String LAUNCHER = "io.chronik.sql.child.EngineLauncher";
+    private static final String CODECS = "codecs";
+    private static final int MAX_DEFAULT_THREADS = 8;
+
+    private final Path directory;
+    private final Path libraryDirectory;
+    private final Path childDirectories;
+    private final MemoryBudget memory;
+    private final QueryLimits limits;
+    private final int nice;
+    private final Set<EngineProcess<?, ?>> running = ConcurrentHashMap.newKeySet();
+    private final AtomicLong started = new AtomicLong();
+
+    // Guarded by this object's monitor.
+    private @Nullable String driverJar;
+    private boolean isClosed;
+
+    public EngineProcesses(NodeConfig config) {
+        NodeSettings settings = config.settings();
+        directory = config.storage().directory().resolve("sql").toAbsolutePath();
+        libraryDirectory = settings.text(LIBRARY_DIRECTORY)
+                .filter(path -> !path.isEmpty())
+                .map(path -> Path.of(path, "chronik-sql-" + config.nodeId()).toAbsolutePath())
+                .orElse(directory.resolve("library"));
+        childDirectories = directory.resolve("children");
+        memory = settings.text(MEMORY)
+                .map(bytes -> new MemoryBudget(Long.parseLong(bytes)))
+                .orElseGet(() -> MemoryBudget.defaultFor(
+                        ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
+                                .getTotalMemorySize()));
+        int threads = settings.text(THREADS)
+                .map(Integer::parseInt)
+                .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_THREADS));
+        limits = new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"));
+        nice = settings.number("chronik.sql.nice");
+    }
+
+    /// The node's `sql/`.
+    public Path directory() {
+        return directory;
+    }
+
+    public QueryLimits limits() {
+        return limits;
+    }
+
+    /// The `main` method of `mainClass` gets [#directory] as its argument. The child has its own `java.io.tmpdir`,
+    /// which is deleted when it ends. The first call unpacks DuckDB, which takes about a second.
+    ///
+    /// @throws Failure if the child cannot be started
+    public synchronized <Q, A> EngineProcess<Q, A> start(String mainClass, ChildProtocol<Q, A> protocol) {
+        if (isClosed) throw new Failure("the node is shutting down");
+        try {
+            if (driverJar == null) driverJar = prepare();
+            String number = Long.toString(started.incrementAndGet());
+            Path home = childDirectories.resolve(number);
+            // The compression libraries unpack themselves, and need a directory that allows execution too.
+            Path codecs =
+                    Files.createDirectories(libraryDirectory.resolve(CODECS).resolve(number));
+            ChildLaunch launch = new ChildLaunch(
+                    "sql",
+                    LAUNCHER,
+                    memory.heapBytes(),
+                    nice,
+                    List.of(
+                            "-Djava.library.path=" + libraryDirectory,
+                            "-DZstdTempFolder=" + codecs,
+                            "-Dorg.xerial.snappy.tempdir=" + codecs),
+                    List.of(driverJar, mainClass, directory.toString()),
+                    home);
+            var process =
+                    new EngineProcess<>(ChildProcess.start(launch, protocol), memory.residentBytes(), home, codecs);
+            running.add(process);
+            process.watch(() -> running.remove(process));
+            return process;
+        } catch (IOException e) {
+            throw new Failure("cannot unpack DuckDB to " + libraryDirectory + ": " + e, e);
+        } catch (ChildEnded e) {
+            throw new Failure("cannot run the SQL process: " + e.getMessage(), e);
+        }
+    }
+
+    private String prepare() throws IOException {
+        JarURLConnection packed = NativeLibrary.find(System.getProperty("os.name"), System.getProperty("os.arch"));
+        // The children of an earlier run may have been killed together with their node.
+        Utils.delete(childDirectories.toFile());
+        Utils.delete(libraryDirectory.resolve(CODECS).toFile());
+        NativeLibrary.unpack(packed, libraryDirectory);
+        return packed.getJarFileURL().toString();
+    }
+
+    public int runningCount() {
+        return running.size();
+    }
+
+    public long startedCount() {
+        return started.get();
+    }
+
+    public long residentBytes() {
+        return running.stream().mapToLong(EngineProcess::residentBytes).sum();
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        List<EngineProcess<?, ?>> all = List.copyOf(running);
+        all.forEach(process -> process.kill("the node is shutting down"));
+        all.forEach(EngineProcess::close);
+    }
+}

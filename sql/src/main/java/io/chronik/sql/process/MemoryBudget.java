@@ -1,0 +1,21 @@
+package io.chronik.sql.process;
+
+/// How a child's resident memory is divided. DuckDB's limit leaves room, because it does not cover all allocations.
+record MemoryBudget(long residentBytes) {
+    private static final long MIB = 1 << 20;
+
+    /// Classes, compiled code, thread stacks and DuckDB's library.
+    private static final long OVERHEAD_BYTES = 96 * MIB;
+
+    static MemoryBudget defaultFor(long machineBytes) {
+        return new MemoryBudget(Math.clamp(machineBytes / 8, 512 * MIB, 4096 * MIB));
+    }
+
+    long heapBytes() {
+        return Math.clamp(residentBytes / 4, 96 * MIB, 1024 * MIB);
+    }
+
+    long engineBytes() {
+        return (residentBytes - heapBytes() - OVERHEAD_BYTES) / 8 * 7;
+    }
+}

@@ -1,0 +1,68 @@
+package io.chronik.sql.process;
+
+import io.chronik.admin.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Locale;
+import java.util.jar.JarEntry;
+import java.util.zip.CRC32;
+
+/// DuckDB's native library. Its driver would unpack the 70 MB at each start of a child, so the node keeps one copy.
+final class NativeLibrary {
+    private NativeLibrary() {}
+
+    /// The name of the library in DuckDB's jars.
+    static String resourceName(String osName, String architecture) {
+        String os = osName.toLowerCase(Locale.ROOT);
+        String cpu = switch (architecture) {
+            case "x86_64" -> "amd64";
+            case "aarch64" -> "arm64";
+            default -> architecture;
+        };
+        return "libduckdb_java.so_" + (os.startsWith("mac") ? "macos" : os.startsWith("windows") ? "windows" : os) + "_"
+                + cpu;
+    }
+
+    /// @throws Failure if no jar has the library for this platform
+    static JarURLConnection find(String osName, String architecture) throws IOException {
+        URL url = NativeLibrary.class.getResource("/" + resourceName(osName, architecture));
+        if (url != null && url.openConnection() instanceof JarURLConnection jar) return jar;
+        throw new Failure("SQL is not available on " + osName + " (" + architecture + "): the distribution has DuckDB"
+                + " for Linux on x86-64 and ARM64; use the container image");
+    }
+
+    /// Unpacks the library, unless `directory` has an intact copy of this version.
+    ///
+    /// @throws Failure if the directory does not allow execution
+    static void unpack(JarURLConnection packed, Path directory) throws IOException {
+        Path library = Files.createDirectories(directory).resolve(System.mapLibraryName("duckdb_java"));
+        JarEntry entry = packed.getJarEntry();
+        if (!Files.isRegularFile(library) || checksum(library) != entry.getCrc()) {
+            Path partial = directory.resolve("partial");
+            try (InputStream in = packed.getInputStream()) {
+                Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        }
+        var _ = library.toFile().setExecutable(true);
+        if (!Files.isExecutable(library))
+            throw new Failure("cannot load DuckDB from " + directory + ": its file system is mounted noexec; set "
+                    + EngineProcesses.LIBRARY_DIRECTORY + " to a directory that allows execution");
+    }
+
+    private static long checksum(Path file) throws IOException {
+        CRC32 crc = new CRC32();
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] buffer = new byte[1 << 16];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) crc.update(buffer, 0, count);
+        }
+        return crc.getValue();
+    }
+}

@@ -1,0 +1,22 @@
+package io.chronik.sql.protocol;
+
+import io.chronik.admin.sql.SqlPage;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.server.child.ChildProtocol;
+import io.chronik.server.child.ClusterAccess;
+import java.time.Duration;
+
+/// A request to a child, which runs one query at a time. The response is the query's next page, or only its
+/// progress if there is none within [#WAIT].
+public sealed interface QueryCall {
+    ChildProtocol<QueryCall, SqlPage> PROTOCOL = new ChildProtocol<>(QueryCall.class, SqlPage.class);
+
+    Duration WAIT = Duration.ofMillis(100);
+
+    record Start(ClusterAccess access, SqlQuery query, QueryLimits limits) implements QueryCall {}
+
+    record Next() implements QueryCall {}
+
+    /// Ends the query. After the response, the child is free for another one.
+    record End() implements QueryCall {}
+}
