@@ -1,5 +1,5 @@
 #!/bin/bash
-# The two Python clients from PyPI, in a virtual environment in the cache.
+# The Python clients from PyPI, in a virtual environment in the cache.
 set -euo pipefail
 cache=${CHRONIK_CACHE:-$HOME/.cache/chronik}/python
 here=$(cd "$(dirname "$0")" && pwd)

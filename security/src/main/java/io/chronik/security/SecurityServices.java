@@ -27,6 +27,7 @@ import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.security.NodeSecurity;
+import io.chronik.server.security.ScramLogin;
 import io.chronik.server.tls.NodeTls;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -119,6 +120,16 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     @Override
     public UserDirectory httpUsers() {
         return new HttpUsers(authenticator, authorizer, metadata::image);
+    }
+
+    @Override
+    public ScramLogin scramLogin(String user) {
+        return authenticator.scramLogin(user);
+    }
+
+    @Override
+    public Encryption encryptionOf(Listener listener) {
+        return tls.of(listener);
     }
 
     @Override

@@ -12,7 +12,10 @@ import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
 import io.chronik.sql.node.QueryMetrics;
 import io.chronik.sql.node.SqlService;
+import io.chronik.sql.postgres.PostgresConfig;
+import io.chronik.sql.postgres.PostgresPort;
 import io.chronik.sql.process.EngineProcesses;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ public final class SqlFeature implements Feature {
             new Lazy<>(() -> new EngineProcesses(cluster().node().config()));
     private final Lazy<NodeQueries> queries = new Lazy<>(() -> new NodeQueries(cluster(), processes.get()));
     private volatile @Nullable ClusterContext cluster;
+    private @Nullable PostgresConfig postgres;
 
     @Override
     public String name() {
@@ -30,6 +34,11 @@ public final class SqlFeature implements Feature {
 
     @Override
     public void configure(NodeContext node) {
+        if (!node.config()
+                .settings()
+                .text(PostgresConfig.LISTENER)
+                .orElse("off")
+                .equals("off")) postgres = PostgresConfig.of(node.config());
         node.router().addLazily(List.of("/v1/sql", "/_sql"), () -> SqlRoutes.routes(() -> queries.get()));
         node.metrics().register(families -> QueryMetrics.collect(families, queries.ifBuilt(), processes.ifBuilt()));
     }
@@ -43,9 +52,13 @@ public final class SqlFeature implements Feature {
     }
 
     @Override
-    public void start(ServingContext serving) {
+    public void start(ServingContext serving) throws IOException {
         // Registered again, so that queries end before the replicas close.
         serving.node().lifecycle().onStop(queries);
+        if (postgres != null)
+            serving.node()
+                    .lifecycle()
+                    .onStop(new PostgresPort(postgres, serving.cluster().security(), queries.get()));
     }
 
     private ClusterContext cluster() {

@@ -11,6 +11,7 @@ import io.chronik.server.config.sasl.SaslConfig;
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.quorum.ImageListener;
+import io.chronik.server.security.ScramLogin;
 import io.chronik.server.tls.InvalidKeysException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -24,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,6 +113,16 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
                         .map(AuthenticatedUser::principal)
                         .findFirst())
                 .map(principal -> new SignedIn(principal, () -> keys.equals(storedKeys(user))));
+    }
+
+    /// The SCRAM-SHA-256 credential of `user`, or a decoy.
+    public ScramLogin scramLogin(String user) {
+        ScramMechanism mechanism = ScramMechanism.SCRAM_SHA_256;
+        List<ByteBuffer> keys = storedKeys(user);
+        ScramCredential decoy = decoys.of(mechanism, user);
+        Optional<ScramCredential> known = credentials.ofUser(mechanism, user);
+        boolean hasPassword = !keys.isEmpty() || staticUsers.stream().anyMatch(users -> users.isInSettings(user));
+        return new ScramLogin(known.orElse(decoy), known.isEmpty() && hasPassword, () -> keys.equals(storedKeys(user)));
     }
 
     /// Verifies the credentials of a program that sends them with every HTTP request: a delegation token's id and

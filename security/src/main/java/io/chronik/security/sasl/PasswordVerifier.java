@@ -72,6 +72,10 @@ final class PasswordVerifier {
         return Optional.empty();
     }
 
+    boolean isInSettings(String user) {
+        return fromSettings.containsKey(user);
+    }
+
     private static boolean isCached(@Nullable CacheEntry before, ScramCredential now, byte[] digest) {
         return before != null
                 && MessageDigest.isEqual(before.credential().storedKey(), now.storedKey())

@@ -10,6 +10,7 @@ import io.chronik.server.http.auth.MonitoringAuthorizer;
 import io.chronik.server.http.auth.UserDirectory;
 import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
+import io.chronik.server.net.tls.Encryption;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.server.authorizer.Authorizer;
 
@@ -46,4 +47,10 @@ public interface NodeSecurity {
 
     /// The users who can log in over HTTP.
     UserDirectory httpUsers();
+
+    /// For a port that runs SCRAM-SHA-256 itself, for the same users as [#httpUsers].
+    ScramLogin scramLogin(String user);
+
+    /// The TLS of a client listener, for a port that shares its keys.
+    Encryption encryptionOf(Listener listener);
 }

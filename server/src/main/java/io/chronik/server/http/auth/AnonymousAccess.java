@@ -5,6 +5,7 @@ import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.http.protocol.Request.Client;
+import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public enum AnonymousAccess {
 
     private static boolean isAsOpen(HostPort clients, @Nullable HostPort http) {
         return clients.isWildcard() || (http != null && clients.host().equals(http.host()));
+    }
+
+    /// For a direct connection from `peer`.
+    public boolean admits(InetAddress peer) {
+        return this == EVERYBODY || (this == FROM_THIS_MACHINE && peer.isLoopbackAddress());
     }
 
     /// A trusted proxy is treated like this machine, because the operator installed it to let others in.

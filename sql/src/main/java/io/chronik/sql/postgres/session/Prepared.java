@@ -1,0 +1,53 @@
+package io.chronik.sql.postgres.session;
+
+import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.postgres.syntax.CommandParser;
+import io.chronik.sql.postgres.syntax.PgCommand;
+import io.chronik.sql.postgres.syntax.SqlText;
+import io.chronik.sql.postgres.syntax.Token;
+import io.chronik.sql.postgres.types.Arguments;
+import io.chronik.sql.postgres.types.PgType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A prepared statement. It holds only text, because topics are bound anew for each run.
+final class Prepared {
+    final PgCommand command;
+    final int sizeBytes;
+
+    /// Empty where the type is still open.
+    final List<Optional<PgType>> parameterTypes = new ArrayList<>();
+
+    /// The types that the client was last given for the columns.
+    @Nullable
+    List<PgType> describedTypes;
+
+    Prepared(SqlText statement, List<Integer> parameterOids) {
+        command = statement.size() == 0 ? new PgCommand.Empty() : CommandParser.parse(statement);
+        for (int i = 0; i < Math.max(statement.parameterCount(), parameterOids.size()); i++)
+            parameterTypes.add(i < parameterOids.size() ? PgType.ofOid(parameterOids.get(i)) : Optional.empty());
+        sizeBytes = statement.text(0, statement.size()).length() + 32 * parameterTypes.size();
+        for (int at = 0; at < statement.size(); at++) {
+            if (statement.get(at).kind() != Token.Kind.PARAMETER || !statement.isUsedAsArray(at)) continue;
+            int index = SqlText.parameterNumber(statement.get(at)) - 1;
+            if (parameterTypes.get(index).isEmpty())
+                parameterTypes.set(index, Optional.of(PgType.TEXT.withArray(true)));
+        }
+    }
+
+    List<Argument> nullArguments() {
+        return parameterTypes.stream()
+                .map(type -> Arguments.of(type, Optional.empty(), false))
+                .toList();
+    }
+
+    /// Fills the open types with those that the engine has inferred, or else with text.
+    void inferTypes(List<String> engineTypes) {
+        for (int i = 0; i < parameterTypes.size(); i++)
+            if (parameterTypes.get(i).isEmpty())
+                parameterTypes.set(
+                        i, Optional.of(i < engineTypes.size() ? PgType.ofEngine(engineTypes.get(i)) : PgType.TEXT));
+    }
+}

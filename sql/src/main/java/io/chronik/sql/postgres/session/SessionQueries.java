@@ -1,0 +1,90 @@
+package io.chronik.sql.postgres.session;
+
+import io.chronik.admin.sql.SqlColumn;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.admin.sql.SqlQuery.Output;
+import io.chronik.server.authorization.Caller;
+import io.chronik.sql.postgres.catalog.Catalog;
+import io.chronik.sql.postgres.catalog.EmptyResults;
+import io.chronik.sql.postgres.catalog.SessionFacts;
+import io.chronik.sql.postgres.catalog.Translation;
+import io.chronik.sql.postgres.syntax.PgCommand;
+import io.chronik.sql.postgres.syntax.SqlText;
+import io.chronik.sql.postgres.wire.PgError;
+import io.chronik.sql.postgres.wire.SqlState;
+import io.chronik.sql.protocol.SqlQueries;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Starts the queries of one session as its user, including those that fill the catalog.
+record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<SessionFacts> facts, Runnable interruption)
+        implements Catalog.Topics {
+    ResultRows start(PgCommand.Query query, List<Argument> arguments, Output output) {
+        SqlText sql = SqlText.of(query.text());
+        if (sql.parameterCount() > arguments.size())
+            throw new PgError(SqlState.INVALID_QUERY, "there is no value for the parameter $" + sql.parameterCount());
+        Optional<List<String>> empty = EmptyResults.columns(sql);
+        if (empty.isPresent()) return new ResultRows(empty.get(), List.of());
+        Translation.Result translated =
+                Translation.of(sql, arguments.subList(0, sql.parameterCount()), facts.get(), this);
+        return start(translated.text(), translated.arguments(), output);
+    }
+
+    @Override
+    public List<String> names() {
+        return rows("SHOW TABLES").stream().map(List::getFirst).toList();
+    }
+
+    /// A topic that the user may list but not read has no columns.
+    @Override
+    public List<SqlColumn> columns(String topic) {
+        try (ResultRows result = start("SELECT * FROM \"" + topic + '"', List.of(), Output.COLUMNS)) {
+            return complete(result).columns();
+        } catch (PgError e) {
+            if (e.state() == SqlState.INSUFFICIENT_PRIVILEGE || e.state() == SqlState.UNDEFINED_TABLE) return List.of();
+            throw e;
+        }
+    }
+
+    @Override
+    public Map<String, List<SqlColumn>> allColumns() {
+        Map<String, List<SqlColumn>> all = new HashMap<>();
+        for (List<String> row : rows("SELECT table_name, column_name, data_type FROM information_schema.columns"
+                + " WHERE table_schema <> 'latest' ORDER BY ordinal_position"))
+            all.computeIfAbsent(row.get(0), _ -> new ArrayList<>()).add(new SqlColumn(row.get(1), row.get(2)));
+        return all;
+    }
+
+    /// Reads to the end, because closing a query before its last page would cancel it.
+    static ResultRows complete(ResultRows result) {
+        while (result.next() != null) {}
+        return result;
+    }
+
+    private List<List<String>> rows(String text) {
+        List<List<String>> rows = new ArrayList<>();
+        try (ResultRows result = start(text, List.of(), Output.ROWS)) {
+            for (var row = result.next(); row != null; row = result.next())
+                rows.add(row.stream().map(Objects::toString).toList());
+        }
+        return rows;
+    }
+
+    private ResultRows start(String text, List<Argument> arguments, Output output) {
+        interruption.run();
+        SqlQuery query = new SqlQuery(
+                text,
+                arguments,
+                output,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(facts.get().setting("TimeZone")));
+        return new ResultRows(queries.start(caller.get(), query), interruption);
+    }
+}

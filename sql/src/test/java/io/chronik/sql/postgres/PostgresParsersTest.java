@@ -1,0 +1,176 @@
+package io.chronik.sql.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.sql.SqlColumn;
+import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.postgres.catalog.Catalog;
+import io.chronik.sql.postgres.catalog.EmptyResults;
+import io.chronik.sql.postgres.catalog.SessionFacts;
+import io.chronik.sql.postgres.catalog.Translation;
+import io.chronik.sql.postgres.syntax.CommandParser;
+import io.chronik.sql.postgres.syntax.PgCommand;
+import io.chronik.sql.postgres.syntax.SqlText;
+import io.chronik.sql.postgres.types.Arguments;
+import io.chronik.sql.postgres.types.ArrayText;
+import io.chronik.sql.postgres.types.Cells;
+import io.chronik.sql.postgres.types.PgType;
+import io.chronik.sql.postgres.wire.PgError;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class PostgresParsersTest {
+    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final List<String> STATEMENTS = List.of(
+            "SET LOCAL TIME ZONE -5; SET a . b TO 'x' , y; SHOW TRANSACTION ISOLATION LEVEL; ROLLBACK TO SAVEPOINT a",
+            "DECLARE c BINARY NO SCROLL CURSOR WITH HOLD FOR SELECT $1; FETCH FORWARD 10 FROM c; CLOSE ALL; COMMIT AND NO CHAIN",
+            "WITH a AS ( SELECT E'\\x41\\'' , $q$;$q$ /* /* ; */ */ ) SELECT version ( ) , '{1,\"a\"}' :: int [ ] FROM a",
+            "SELECT pg_catalog . format_type ( a , b ) , quote_ident ( c ) FROM pg_catalog . pg_attribute , pg_type WHERE attrelid = 't' :: regclass"
+                    + " AND relname OPERATOR ( pg_catalog . ~~ ) $2 COLLATE pg_catalog . default",
+            "SELECT x AS y FROM ( SELECT count ( * ) FROM pg_index ) JOIN pg_policy ON true UNION ALL SELECT parse_ident ( 'a.b' ) FROM pg_proc");
+
+    private final List<String> described = new ArrayList<>();
+
+    @Test
+    void semicolonsInStringsNamesAndCommentsDoNotSplit() {
+        assertThat(SqlText.of("SELECT ';''', \";\", E'\\';', $a$;$a$ /* /* ; */ ; */ -- ;\n;; SELECT 2")
+                        .statements())
+                .hasSize(2);
+    }
+
+    @Test
+    void aQueryWithoutTheCatalogKeepsItsText() {
+        String text =
+                "SELECT name, version, 'pg_class', {'a': 1.5e3} /* version() */ FROM my.topic t WHERE t.pg_type >= $1::DECIMAL(5,2)";
+        assertThat(translate(SqlText.of(text))).isEqualTo(text);
+    }
+
+    @Test
+    void onlyTheTopicsThatACatalogQueryNamesAreSampled() {
+        translate(SqlText.of("SELECT * FROM information_schema.columns WHERE table_name = 't'"));
+        assertThat(described).containsExactly("t");
+        translate(SqlText.of("SELECT * FROM information_schema.columns WHERE table_name = 't' OR true"));
+        assertThat(described).contains("other");
+    }
+
+    @Test
+    void anAggregateOrOuterJoinOfAnEmptyRelationHasRows() {
+        assertThat(EmptyResults.columns(SqlText.of("SELECT a, f(b) AS c FROM pg_class, pg_catalog.pg_index i")))
+                .contains(List.of("a", "c"));
+        assertThat(EmptyResults.columns(SqlText.of("SELECT count(*) FROM pg_index")))
+                .isEmpty();
+        assertThat(EmptyResults.columns(SqlText.of("SELECT a FROM pg_class LEFT JOIN pg_index ON true")))
+                .isEmpty();
+    }
+
+    @Test
+    void damagedStatementsFailOnlyWithErrorsForTheClient() {
+        Random random = new Random(1);
+        List<String> words = List.of(String.join(" ", STATEMENTS).split(" ", -1));
+        for (String valid : STATEMENTS) {
+            parse(valid);
+            for (int end = 0; end < valid.length(); end++) {
+                String start = valid.substring(0, end);
+                tolerate(() -> parse(start));
+            }
+            for (int round = 0; round < 500 * SCALE; round++) {
+                String[] parts = valid.split(" ", -1);
+                for (int i = 0; i < 2; i++)
+                    parts[random.nextInt(parts.length)] = words.get(random.nextInt(words.size()));
+                tolerate(() -> parse(String.join(" ", parts)));
+            }
+        }
+        assertThatThrownBy(() -> parse("SELECT " + "quote_ident(".repeat(5_000) + ")".repeat(5_000)))
+                .isInstanceOf(PgError.class);
+    }
+
+    @Test
+    void damagedParametersFailOnlyWithErrorsForTheClient() {
+        Random random = new Random(2);
+        byte[] alphabet = "{}\",\\x0 19.-eBC\0\0\0\0\1\177".getBytes(UTF_8);
+        for (PgType type : PgType.all()) {
+            for (int round = 0; round < 200 * SCALE; round++) {
+                byte[] value = new byte[random.nextInt(26)];
+                for (int i = 0; i < value.length; i++) value[i] = alphabet[random.nextInt(alphabet.length)];
+                if (round % 3 == 0) random.nextBytes(value);
+                tolerate(() -> Arguments.of(Optional.of(type), Optional.of(value), true));
+                tolerate(() -> Arguments.of(Optional.of(type), Optional.of(value), false));
+                tolerate(() -> ArrayText.toEngine("{" + new String(value, UTF_8) + "}"));
+            }
+        }
+    }
+
+    @Test
+    void valuesSurviveTheBinaryFormat() {
+        Random random = new Random(3);
+        for (int round = 0; round < 500 * SCALE; round++) {
+            BigInteger digits =
+                    new BigInteger(random.nextInt(120), random).multiply(BigInteger.valueOf(random.nextInt(-1, 2)));
+            String number = new BigDecimal(digits, random.nextInt(20)).toPlainString();
+            assertThat(roundTrip("DECIMAL(38,19)", number)).isEqualTo(number);
+        }
+        assertThat(roundTrip("DATE", "0044-03-15 (BC)")).isEqualTo("0044-03-15 (BC)");
+        assertThat(roundTrip("TIMESTAMP", "-infinity")).isEqualTo("-infinity");
+        assertThat(roundTrip("TIMESTAMP WITH TIME ZONE", "1970-01-01 05:00:00.5+05:30"))
+                .isEqualTo("1969-12-31 23:30:00.500000+00");
+        assertThat(roundTrip("INTERVAL", "-1 year -2 months 3 days -100:00:00.5"))
+                .isEqualTo("-14 months 3 days -360000500000 microseconds");
+        assertThat(roundTrip("VARCHAR[]", "[\"a\\\"\",null,\"NULL\"]")).isEqualTo("[\"a\\\"\",NULL,\"NULL\"]");
+    }
+
+    private static String roundTrip(String engineType, String cell) {
+        PgType type = PgType.ofEngine(engineType);
+        return Arguments.of(Optional.of(type), Optional.of(Cells.encode(type, cell, true)), true)
+                .text()
+                .orElseThrow();
+    }
+
+    private void parse(String text) {
+        for (SqlText statement : SqlText.of(text).statements()) {
+            if (CommandParser.parse(statement) instanceof PgCommand.Query
+                    && EmptyResults.columns(statement).isEmpty()) translate(statement);
+        }
+    }
+
+    private String translate(SqlText sql) {
+        List<Argument> arguments =
+                Collections.nCopies(sql.parameterCount(), new Argument(Optional.empty(), Optional.of("t")));
+        SessionFacts session = new SessionFacts("chronik", "alice", 1, new TreeMap<>(Map.of("server_version", "15.0")));
+        return Translation.of(sql, arguments, session, new Catalog.Topics() {
+                    @Override
+                    public List<String> names() {
+                        return List.of("t", "other");
+                    }
+
+                    @Override
+                    public List<SqlColumn> columns(String topic) {
+                        described.add(topic);
+                        return List.of(new SqlColumn("n", "BIGINT"));
+                    }
+
+                    @Override
+                    public Map<String, List<SqlColumn>> allColumns() {
+                        throw new AssertionError("two topics are described one by one");
+                    }
+                })
+                .text();
+    }
+
+    private static void tolerate(Runnable parser) {
+        try {
+            parser.run();
+        } catch (PgError expected) {
+            assertThat(expected.getMessage()).isNotBlank();
+        }
+    }
+}
