@@ -4,7 +4,7 @@ Usage: postgres.py URL
 """
 
 import sys
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from uuid import UUID
 
@@ -21,7 +21,7 @@ VALUES = [
     b"\x00\\\xff",
     date(2026, 1, 31),
     time(12, 30, 1, 500),
-    datetime(2026, 1, 31, 12, 0, 0, 5, tzinfo=timezone.utc),
+    datetime(2026, 1, 31, 12, 0, 0, 5, tzinfo=UTC),
     timedelta(days=-3, seconds=5),
     UUID(int=1),
     [1, None, 3],
@@ -51,6 +51,8 @@ with psycopg.connect(sys.argv[1]) as connection:
         connection.rollback()
 
 with psycopg2.connect(sys.argv[1]) as connection, connection.cursor() as cursor:
-    cursor.execute("SELECT count(*), %s, %s FROM orders WHERE _timestamp > %s", (VALUES[5], VALUES[6], date(2020, 1, 1)))
+    cursor.execute(
+        "SELECT count(*), %s, %s FROM orders WHERE _timestamp > %s", (VALUES[5], VALUES[6], date(2020, 1, 1))
+    )
     count, text, blob = cursor.fetchone()
     expect((count, text, bytes(blob)), (3, VALUES[5], VALUES[6]))
