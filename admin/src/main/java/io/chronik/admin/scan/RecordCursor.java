@@ -15,6 +15,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
@@ -69,6 +70,26 @@ public final class RecordCursor {
     /// The bytes that were fetched.
     public int sizeBytes() {
         return fetched.remaining();
+    }
+
+    /// The leader epoch of the first fetched batch that ends at or after `offset`, or -1 if there is none.
+    public int leaderEpochAt(long offset) {
+        for (MutableRecordBatch batch : MemoryRecords.readableRecords(fetched).batches()) {
+            if (batch.lastOffset() >= offset) return batch.partitionLeaderEpoch();
+        }
+        return -1;
+    }
+
+    /// Whether compaction has removed records from the batches that were fetched, or between them.
+    public boolean hasGaps() {
+        long expected = range.start();
+        for (MutableRecordBatch batch : MemoryRecords.readableRecords(fetched).batches()) {
+            Integer count = batch.countOrNull();
+            if (batch.baseOffset() > expected || (count != null && count < batch.nextOffset() - batch.baseOffset()))
+                return true;
+            expected = batch.nextOffset();
+        }
+        return expected < nextOffset;
     }
 
     public int partition() {

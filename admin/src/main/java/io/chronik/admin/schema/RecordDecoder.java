@@ -50,6 +50,11 @@ public final class RecordDecoder {
         };
     }
 
+    /// Whether the registry has lately failed to respond, so that an undecodable record may be decodable later.
+    public boolean isRegistryUnavailable() {
+        return cache.hasOutage(nowMs.getAsLong());
+    }
+
     private static Decoded decode(Envelope envelope, ParsedSchema schema) {
         try {
             Envelope.Body body = envelope.body(schema.type());

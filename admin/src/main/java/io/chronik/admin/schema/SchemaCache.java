@@ -74,6 +74,10 @@ public final class SchemaCache {
         return entries.getOrDefault(key, outage).lookup;
     }
 
+    synchronized boolean hasOutage(long nowMs) {
+        return outage != null && nowMs < outage.expiresMs;
+    }
+
     private void countMiss(String subject, long nowMs) {
         Misses misses = missesBySubject.get(subject);
         if (misses == null || nowMs >= misses.expiresMs) misses = new Misses(0, nowMs + MISS_TTL_MS);
