@@ -1,0 +1,24 @@
+package io.chronik.sql.table;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import java.util.List;
+
+/// Copies of offset ranges that a query can read instead of the log.
+public interface TableCopies {
+    TableCopies NONE = (_, _, _) -> List.of();
+
+    /// Called for each use of a topic, before the query runs. The log supplies the offsets that no result covers.
+    ///
+    /// @param ranges the offsets that the query needs; a partition can have several ranges
+    /// @param columns what the query may need; never empty. It can include [TableColumn#TOMBSTONE].
+    List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, List<TableColumn> columns);
+
+    /// @param sql a SELECT that returns the requested columns, in their order and with their types, for exactly the
+    ///     records in `parts`
+    /// @param parts within the requested ranges. They overlap neither each other nor those of another replacement.
+    record Replacement(String sql, List<Part> parts) {}
+
+    /// @param counts for the records in `range`. They are reported once, however often a query reads that range.
+    record Part(OffsetRange range, long records, DecodingCounts counts) {}
+}

@@ -1,0 +1,36 @@
+package io.chronik.sql.table;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// A topic as one query sees it. The first call that needs them fixes the end offsets, and reads a sample to choose the
+/// columns. So every method can block, and throw a `Failure` that names a partition.
+///
+/// The SQL texts are SELECT statements without parentheses, for the connection of the [TopicTables].
+public interface TopicTable {
+    SourceTopic topic();
+
+    /// From the log start offset to the fixed end, for each partition.
+    List<OffsetRange> ranges();
+
+    /// [TableColumn#FIXED], then the typed columns.
+    List<TableColumn> columns();
+
+    /// Selects the records.
+    ///
+    /// @param isMentioned whether the query may use the column with this name. The fixed columns `_partition` and
+    ///     `_offset` are always included. Use `_ -> true` if the query has a star or is otherwise in doubt.
+    String select(ScanBounds bounds, Predicate<String> isMentioned);
+
+    /// Like [#select], but only the last record of each key, unless that is a tombstone. Pass the query's bounds: only
+    /// those that cannot change which record is the last are used.
+    String selectLatest(ScanBounds bounds, Predicate<String> isMentioned);
+
+    /// Selects one range from the log, for a copy: all [#columns], then [TableColumn#TOMBSTONE].
+    String selectForCopy(OffsetRange range);
+
+    /// What the scans of this table could not decode so far.
+    DecodingCounts counts();
+}
