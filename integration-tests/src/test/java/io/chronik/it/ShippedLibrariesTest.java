@@ -65,7 +65,26 @@ class ShippedLibrariesTest {
         assertThat(jars.stream().map(ShippedLibrariesTest::name))
                 .anyMatch(name -> name.endsWith("-linux-x86_64.jar"))
                 .anyMatch(name -> name.endsWith("-linux-aarch_64.jar"))
+                .anyMatch(name -> name.matches("duckdb_jdbc-.*-linux_amd64.jar"))
+                .anyMatch(name -> name.matches("duckdb_jdbc-.*-linux_arm64.jar"))
                 .noneMatch(name -> name.matches(".*-(osx|darwin|win).*"));
+    }
+
+    /// The JVM searches the jars in order.
+    @Test
+    void librariesThatANodeNeverLoadsAreLastOnTheClassPath() throws IOException {
+        Path cli = list(home.resolve("lib")).stream()
+                .filter(file -> name(file).matches("chronik-cli-.*\\.jar"))
+                .findFirst()
+                .orElseThrow();
+        Pattern unused = Pattern.compile("(duckdb|lucene|jline).*");
+        try (JarFile file = new JarFile(cli.toFile(), false)) {
+            String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
+            assertThat(Stream.of(classPath.split(" ", -1))
+                            .dropWhile(unused.asMatchPredicate().negate()))
+                    .isNotEmpty()
+                    .allMatch(unused.asMatchPredicate());
+        }
     }
 
     /// The names in backticks in one section of the shipped license table.
@@ -81,7 +100,7 @@ class ShippedLibrariesTest {
 
     private static boolean hasNativeCode(Path jar) {
         try (JarFile file = new JarFile(jar.toFile(), false)) {
-            return file.stream().anyMatch(entry -> entry.getName().endsWith(".so"));
+            return file.stream().anyMatch(entry -> entry.getName().matches(".*\\.so(_\\w+)?"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

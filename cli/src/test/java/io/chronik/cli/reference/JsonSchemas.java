@@ -32,9 +32,10 @@ final class JsonSchemas {
             Type[] arguments = generic.getActualTypeArguments();
             Map<String, Object> element = of(arguments[arguments.length - 1]);
             if (raw == Optional.class) return element;
-            if (raw == Map.class) return object("type", "object", "additionalProperties", element);
+            if (Map.class.isAssignableFrom(raw)) return object("type", "object", "additionalProperties", element);
             if (Collection.class.isAssignableFrom(raw)) return object("type", "array", "items", element);
         }
+        if (type == Object.class) return object();
         if (type == String.class) return object("type", "string");
         if (type == Instant.class) return object("type", "string", "format", "date-time");
         if (type == boolean.class || type == Boolean.class) return object("type", "boolean");

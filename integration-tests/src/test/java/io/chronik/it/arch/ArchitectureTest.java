@@ -50,6 +50,8 @@ class ArchitectureTest {
                 "telemetry",
                 "objectstore",
                 "tiers",
+                "sql",
+                "search",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
@@ -130,7 +132,11 @@ class ArchitectureTest {
         mayUse("tiers", Stream.concat(Stream.of(core), Stream.of("objectstore")).toArray(String[]::new));
         String[] coreAndSchemas =
                 Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
-        for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
+        for (String module : List.of("registry", "console", "search")) mayUse(module, coreAndSchemas);
+        mayUse(
+                "sql",
+                Stream.concat(Stream.of(coreAndSchemas), Stream.of("objectstore"))
+                        .toArray(String[]::new));
     }
 
     private static void mayUse(String module, String... others) {

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore)"
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore"
+                    + "|sql|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
                     + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 

@@ -1,5 +1,5 @@
 /// Runs the queries of a node in a pool of child processes, with their authorization, deadlines and audit log
-/// (ADR 0107). Start at [io.chronik.sql.node.NodeQueries].
+/// (ADR 0110). Start at [io.chronik.sql.node.NodeQueries].
 @NullMarked
 package io.chronik.sql.node;
 
