@@ -22,6 +22,9 @@ public enum Terminal {
 
     private static final int FILE_TYPE = 0170000;
     private static final int CHARACTER_DEVICE = 0020000;
+    private static final int PIPE = 0010000;
+    private static final int SOCKET = 0140000;
+    private static final int USUAL_WIDTH = 80;
     private static final Path NOTHING = Path.of("/dev/null");
 
     private final int number;
@@ -41,7 +44,7 @@ public enum Terminal {
         return writer(stream());
     }
 
-    /// A writer that escapes nothing. Only for the help, which is trusted and uses bold.
+    /// A writer that escapes nothing. Only for text that is trusted, such as the help, or already escaped.
     public PrintWriter styledWriter() {
         return writer(rawStream());
     }
@@ -49,6 +52,23 @@ public enum Terminal {
     /// Whether this stream goes to a terminal.
     public boolean isTerminal() {
         return isTerminal(number);
+    }
+
+    /// Whether this stream goes to another program.
+    public boolean isPipe() {
+        try {
+            int type =
+                    (Integer) Files.getAttribute(Path.of("/dev/fd", Integer.toString(number)), "unix:mode") & FILE_TYPE;
+            return type == PIPE || type == SOCKET;
+        } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /// The width of the terminal, which the launcher passes in `COLUMNS`.
+    public static int width() {
+        String columns = System.getenv().getOrDefault("COLUMNS", "");
+        return columns.matches("[1-9][0-9]{0,3}") ? Integer.parseInt(columns) : USUAL_WIDTH;
     }
 
     /// Whether standard input is a terminal.

@@ -6,7 +6,7 @@ package io.chronik.cli.output;
 /// controls are escaped because they reorder text, and zero-width characters because they make different names look
 /// the same. An ASCII control character becomes `\x1b`, and any other becomes `\u009b`. JSON output contains no
 /// ASCII control characters and allows the second form, so it stays valid.
-final class TerminalEscapes {
+public final class TerminalEscapes {
     /// First and last of each run of characters that are two columns wide (East Asian Width W and F, and emoji).
     private static final int[][] WIDE = {
         {0x1100, 0x115f}, {0x2e80, 0x303e}, {0x3041, 0xa4cf}, {0xa960, 0xa97f}, {0xac00, 0xd7a3}, {0xf900, 0xfaff},
@@ -16,14 +16,14 @@ final class TerminalEscapes {
 
     private TerminalEscapes() {}
 
-    static String text(CharSequence text) {
+    public static String text(CharSequence text) {
         StringBuilder shown = new StringBuilder(text.length());
         text.codePoints().forEach(c -> append(c, shown));
         return shown.toString();
     }
 
     /// The number of terminal columns that `text` occupies after escaping.
-    static int columns(CharSequence text) {
+    public static int columns(CharSequence text) {
         return text.codePoints()
                 .map(c -> needsEscape(c) ? escape(c).length() : columns(c))
                 .sum();

@@ -2,6 +2,7 @@ package io.chronik.cli.record;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.cli.client.StopSignal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -11,6 +11,7 @@ import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroups;
 import io.chronik.admin.share.ShareOffsets;
+import io.chronik.cli.client.StopSignal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

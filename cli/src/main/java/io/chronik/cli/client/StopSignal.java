@@ -1,10 +1,10 @@
-package io.chronik.cli.record;
+package io.chronik.cli.client;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Delays the end of the process after Ctrl-C or SIGTERM until it is closed, so that a consumer can leave its group.
-final class StopSignal implements AutoCloseable {
+/// Delays the end of the process after Ctrl-C or SIGTERM until it is closed, so that a command can clean up.
+public final class StopSignal implements AutoCloseable {
     private static final long LEAVE_TIMEOUT_MS = 5_000;
 
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -12,12 +12,12 @@ final class StopSignal implements AutoCloseable {
     private volatile boolean isReceived;
 
     /// `onSignal` runs on the shutdown hook's thread.
-    StopSignal(Runnable onSignal) {
+    public StopSignal(Runnable onSignal) {
         hook = new Thread(() -> stop(onSignal), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    boolean isReceived() {
+    public boolean isReceived() {
         return isReceived;
     }
 
