@@ -9,6 +9,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
@@ -28,6 +29,7 @@ import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogState;
+import io.chronik.log.read.TimeOrder;
 import io.chronik.log.recovery.LogRecovery.Recovered;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
@@ -80,6 +82,7 @@ final class SegmentedLog implements PartitionLog {
     private @Nullable Uploaded uploaded;
     private long writtenBytes;
     private long lastAppendMs;
+    private TimeOrder timeOrder = TimeOrder.UNKNOWN;
     private @Nullable Throwable failed;
     /// Null unless [#countIndexesIn] was called.
     private @Nullable IndexMemory indexMemory;
@@ -148,7 +151,8 @@ final class SegmentedLog implements PartitionLog {
                 extent.epochs(),
                 synced.generation(),
                 segments.layout(),
-                writtenBytes);
+                writtenBytes,
+                timeOrder);
     }
 
     // ---- Appending ----
@@ -167,10 +171,10 @@ final class SegmentedLog implements PartitionLog {
     private AppendResult append(AppendDecision decision, int leaderEpoch, long nowMs) {
         return switch (decision) {
             case AppendDecision.Skip(AppendResult answer) -> answer;
-            case AppendDecision.Write(ByteBuffer batches, long logAppendTimeMs) -> {
+            case AppendDecision.Write(ByteBuffer batches, long logAppendTimeMs, TimeSpan times) -> {
                 long baseOffset = extent.end();
                 BatchHeader.assign(batches, baseOffset, leaderEpoch);
-                write(batches, nowMs);
+                write(batches, times, nowMs);
                 yield new Appended(baseOffset, extent.end() - 1, logAppendTimeMs);
             }
         };
@@ -221,7 +225,7 @@ final class SegmentedLog implements PartitionLog {
         if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         long firstToRead = extent.start();
         if (inside) restartAt(expected);
-        if (batches.hasRemaining()) write(batches, nowMs);
+        if (batches.hasRemaining()) write(batches, null, nowMs);
         if (inside) advanceStartOffset(firstToRead);
         return new FollowerAppend.Appended(extent.end());
     }
@@ -252,7 +256,7 @@ final class SegmentedLog implements PartitionLog {
 
     private MirrorAppend mirrorAppend(int leaderEpoch, long nowMs) {
         checkWritable();
-        return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> write(batches, nowMs));
+        return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> write(batches, null, nowMs));
     }
 
     private void checkWritable() {
@@ -261,7 +265,8 @@ final class SegmentedLog implements PartitionLog {
     }
 
     /// Writes complete batches with assigned offsets. Either all of them become visible or none.
-    private void write(ByteBuffer batches, long nowMs) {
+    private void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
+        long baseOffset = extent.end();
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
         if (indexMemory != null && indexMemory.isShort()) {
@@ -273,6 +278,9 @@ final class SegmentedLog implements PartitionLog {
             producers.onAppended(batches, at, nowMs);
             segment.onWritten(batches, at, indexIntervalBytes, nowMs);
         }
+        if (times != null)
+            timeOrder = timeOrder.with(
+                    new TimeOrder.Zone(baseOffset, extent.end(), batches.remaining(), times), extent.start());
         writtenBytes += batches.remaining();
         lastAppendMs = nowMs;
         publish();
@@ -371,7 +379,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             HeaderReplay replay = new HeaderReplay(segments.all(), context.files());
             for (ByteBuffer marker : CutTransactions.markers(open, replay, fromOffset, nowMs)) {
-                var _ = append(new AppendDecision.Write(marker, RecordBatch.NO_TIMESTAMP), leaderEpoch, nowMs);
+                var _ = append(AppendDecision.Write.marker(marker), leaderEpoch, nowMs);
             }
         } catch (IOException | LogDamaged e) {
             throw LogFailure.of("search for transaction markers in " + id(), e);
@@ -540,6 +548,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     private void afterTruncation() throws IOException {
+        timeOrder = timeOrder.truncatedTo(extent.end());
         context.damage().forgetFrom(extent.end());
         synced.onTruncated(extent.end());
         compaction.onTruncated(extent.end());

@@ -1,5 +1,6 @@
 package io.chronik.sql;
 
+import io.chronik.admin.scan.TimeLimits;
 import io.chronik.admin.sql.SqlRequest;
 import io.chronik.base.Lazy;
 import io.chronik.server.extension.Extensions;
@@ -15,6 +16,7 @@ import io.chronik.sql.node.SqlService;
 import io.chronik.sql.postgres.PostgresConfig;
 import io.chronik.sql.postgres.PostgresPort;
 import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.time.TimeLimitService;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ public final class SqlFeature implements Feature {
         context.node().lifecycle().onStop(processes);
         context.node().lifecycle().onStop(queries);
         Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(queries.get()));
+        Extensions.serve(context, TimeLimits.TAG, () -> new TimeLimitService(context));
     }
 
     @Override

@@ -11,15 +11,19 @@ import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -27,6 +31,9 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
@@ -39,6 +46,9 @@ public final class ClusterSource implements TopicSource {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final int FETCH_WAIT_MS = 200;
+    private static final double FIRST_GUESS_BYTES = 64;
+    private static final Comparator<OffsetRange> ORDER =
+            Comparator.comparingInt(OffsetRange::partition).thenComparingLong(OffsetRange::start);
 
     private final Connections connections;
     private final Leaders leaders;
@@ -46,6 +56,7 @@ public final class ClusterSource implements TopicSource {
     private final RegistryConnection registryConnection;
     private final RegistryClient registry;
     private final SchemaCache schemas = new SchemaCache();
+    private final Map<Uuid, Double> bytesPerOffset = new ConcurrentHashMap<>();
 
     /// `properties` are admin client properties.
     public ClusterSource(Map<String, Object> properties) {
@@ -94,11 +105,68 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
+    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+        if (firstMs > lastMs) return List.of();
+        Stream<OffsetRange> narrowed = ranges.stream().filter(range -> !range.isEmpty());
+        if (firstMs > 0) {
+            var firsts =
+                    offsets(topic, ranges.stream().map(OffsetRange::partition).toList(), firstMs);
+            narrowed = narrowed.map(range -> {
+                long first = requireNonNull(firsts.get(range.partition()));
+                return range.from(first < 0 ? range.end() : first);
+            });
+        }
+        List<OffsetRange> late = narrowed.filter(range -> !range.isEmpty()).toList();
+        if (firstMs <= 0 && lastMs == Long.MAX_VALUE)
+            return late.stream().sorted(ORDER).toList();
+        return retries.run(
+                "the topic " + topic.name(),
+                () -> leaders.using(
+                        topic,
+                        () -> late.stream()
+                                .collect(Collectors.groupingBy(range -> leaders.of(topic, range.partition())))
+                                .entrySet()
+                                .stream()
+                                .flatMap(led -> narrow(
+                                        led.getKey(),
+                                        new TimeLimits(topic.name(), topic.id(), led.getValue(), firstMs, lastMs))
+                                        .stream())
+                                .sorted(ORDER)
+                                .toList()));
+    }
+
+    private List<OffsetRange> narrow(Node leader, TimeLimits limits) {
+        var request = new DescribeClusterRequest.Builder(TimeLimits.EXTENSION.request(limits));
+        var response =
+                connections.send(leader, request, DescribeClusterResponse.class).data();
+        NodeClient.check(response.errorCode(), response.errorMessage(), "the topic " + limits.topic());
+        // A node of an older release does not know the request.
+        return TimeLimits.EXTENSION
+                .responseIn(response)
+                .map(TimeLimits.Narrowed::ranges)
+                .orElse(limits.ranges());
+    }
+
+    @Override
     public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+        // A fetch has no end offset, so its size has to keep it from reading far past a short range.
+        double neededBytes = (range.end() - range.start()) * bytesPerOffset.getOrDefault(topic.id(), FIRST_GUESS_BYTES);
+        int fetchBytes = (int) Math.max(1, Math.min(maxBytes, neededBytes));
         PartitionSource.Chunk chunk = retries.run(
                 topic.name() + "-" + range.partition(),
-                () -> leaders.using(topic, () -> fetch(topic, range, maxBytes)));
+                () -> leaders.using(topic, () -> fetch(topic, range, fetchBytes)));
+        learnSize(topic, chunk.batches());
         return new RecordCursor(topic.name(), range, chunk);
+    }
+
+    private void learnSize(SourceTopic topic, MemoryRecords batches) {
+        long sizeBytes = 0;
+        long offsets = 0;
+        for (RecordBatch batch : batches.batches()) {
+            sizeBytes += batch.sizeInBytes();
+            offsets += batch.nextOffset() - batch.baseOffset();
+        }
+        if (offsets > 0) bytesPerOffset.put(topic.id(), Math.max(1, (double) sizeBytes / offsets));
     }
 
     @Override

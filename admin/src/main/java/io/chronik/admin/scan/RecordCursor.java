@@ -22,8 +22,7 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Iterates over the committed records of one fetch response, without copying them or allocating for each. The
-/// accessors
-/// describe the record at which [#next] last stopped. Not thread-safe.
+/// accessors describe the record at which [#next] last stopped. Not thread-safe.
 public final class RecordCursor {
     /// A small batch can decompress to more than the heap.
     private static final int MAX_UNPACKED_BYTES = 128 << 20;

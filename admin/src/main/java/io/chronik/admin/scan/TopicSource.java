@@ -10,9 +10,8 @@ import java.util.OptionalLong;
 /// The committed records of the topics that one principal may read. Thread-safe.
 ///
 /// Every method blocks, and retries while leaders change. If it cannot answer in time, it throws a `Failure` that names
-/// the
-/// partition. If Kafka has an exception for the reason, such as `TopicAuthorizationException`, that is the cause. An
-/// interrupt ends the wait with a `Failure` too.
+/// the partition. If Kafka has an exception for the reason, such as `TopicAuthorizationException`, that is the cause.
+/// An interrupt ends the wait with a `Failure` too.
 public interface TopicSource extends AutoCloseable {
     /// The topics that the principal may describe, sorted by name. Internal topics are included.
     List<SourceTopic> topics();
@@ -21,12 +20,16 @@ public interface TopicSource extends AutoCloseable {
     Optional<SourceTopic> find(String name);
 
     /// From the log start offset to the last stable offset, for each partition in order. The ends include every
-    /// committed
-    /// record that was acknowledged before the call.
+    /// committed record that was acknowledged before the call.
     List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions);
 
     /// The offset of the first committed or aborted record whose timestamp is at least `timestampMs`.
     OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs);
+
+    /// The parts of `ranges` that can have records with a timestamp from `firstMs` to `lastMs`, both inclusive. They
+    /// may
+    /// have other records too. None is empty, and they are sorted by partition and offset.
+    List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs);
 
     /// Reads the beginning of a range that is not empty: about `maxBytes`, and at least one batch. Continue at
     /// [RecordCursor#nextOffset]. If the start of the range has been deleted, the cause of the failure is an

@@ -10,6 +10,7 @@ import io.chronik.admin.schema.RegistryClient;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -115,6 +116,34 @@ public final class MemoryTopics implements TopicSource {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /// Keeps exactly the batches that have a record in the interval, so a partition may have many ranges.
+    @Override
+    public synchronized List<OffsetRange> between(
+            SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+        if (firstMs == Long.MIN_VALUE && lastMs == Long.MAX_VALUE)
+            return ranges.stream().filter(range -> !range.isEmpty()).toList();
+        List<OffsetRange> kept = new ArrayList<>();
+        for (OffsetRange range : ranges) {
+            for (MemoryRecords records :
+                    log(topic.name(), range.partition()).batchesByLastOffset.values()) {
+                var batch = records.batches().iterator().next();
+                OffsetRange part = range.from(batch.baseOffset()).before(batch.nextOffset());
+                boolean isWanted = false;
+                for (var record : batch) isWanted |= record.timestamp() >= firstMs && record.timestamp() <= lastMs;
+                if (!isWanted || part.isEmpty()) continue;
+                boolean continues = !kept.isEmpty()
+                        && kept.getLast().partition() == part.partition()
+                        && kept.getLast().end() == part.start();
+                kept.add(
+                        continues
+                                ? new OffsetRange(
+                                        part.partition(), kept.removeLast().start(), part.end())
+                                : part);
+            }
+        }
+        return kept;
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class BatchValidator {
     public sealed interface Verdict {
         /// `batch` is exactly one batch without assigned offsets or leader epoch. `logAppendTimeMs` is -1 for
         /// CreateTime.
-        record Accepted(ByteBuffer batch, long logAppendTimeMs) implements Verdict {}
+        record Accepted(ByteBuffer batch, long logAppendTimeMs, TimeSpan times) implements Verdict {}
 
         record Invalid(Rejected rejection) implements Verdict {}
     }
@@ -126,7 +126,7 @@ public final class BatchValidator {
         private int reading = NONE;
 
         private boolean timestampError;
-        private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
+        private final TimeSpan.Builder times = new TimeSpan.Builder();
 
         Walk(ByteBuffer records, LogSettings settings, long nowMs) {
             this.records = records;
@@ -178,7 +178,7 @@ public final class BatchValidator {
 
         private void check(RecordCursor cursor, int index) {
             long timestamp = cursor.timestamp();
-            maxTimestamp = Math.max(maxTimestamp, timestamp);
+            times.add(timestamp);
             if (needsKeys && !cursor.hasKey()) {
                 report(index, "a compacted topic needs keys");
             } else if (timestamp != RecordBatch.NO_TIMESTAMP && !mayHave(timestamp)) {
@@ -217,12 +217,13 @@ public final class BatchValidator {
         /// Sets the timestamp fields and the CRC, unless the batch can be stored exactly as it was sent.
         private Verdict accepted(ByteBuffer batch) {
             int first = batch.position();
-            long newest = logAppendTime ? nowMs : maxTimestamp;
+            TimeSpan span = logAppendTime ? TimeSpan.at(nowMs) : times.build();
+            long newest = Math.max(span.maxMs(), RecordBatch.NO_TIMESTAMP);
             boolean asSent = !recompresses
                     && BatchHeader.isLogAppendTime(batch, first) == logAppendTime
                     && BatchHeader.maxTimestamp(batch, first) == newest;
             if (!asSent) BatchHeader.stamp(batch, first, logAppendTime, newest);
-            return new Verdict.Accepted(batch, logAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP);
+            return new Verdict.Accepted(batch, logAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP, span);
         }
 
         private Verdict reject(Errors error, String message) {

@@ -5,6 +5,7 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.BatchValidator;
+import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.config.LogSettings;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -28,13 +29,13 @@ public final class ClientAppend {
             ByteBuffer records, LogSettings settings, ProducerStates producers, BooleanSupplier allKnown, long nowMs) {
         return decide(() -> switch (BatchValidator.validate(records, settings, nowMs)) {
             case BatchValidator.Verdict.Invalid(Rejected result) -> new AppendDecision.Skip(result);
-            case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs) -> {
+            case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs, TimeSpan times) -> {
                 int at = batch.position();
                 Optional<AppendResult> result = BatchHeader.hasProducerId(batch, at)
                         ? producers.check(batch, at, settings.message().stampsAppendTime(), allKnown)
                         : Optional.empty();
                 yield result.<AppendDecision>map(AppendDecision.Skip::new)
-                        .orElseGet(() -> new AppendDecision.Write(batch, logAppendTimeMs));
+                        .orElseGet(() -> new AppendDecision.Write(batch, logAppendTimeMs, times));
             }
         });
     }

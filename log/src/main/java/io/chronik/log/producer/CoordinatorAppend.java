@@ -29,7 +29,7 @@ public final class CoordinatorAppend {
             if (outside.isPresent()) return rejected(outside.get());
             if (stampsAppendTime) BatchHeader.stamp(records, at, true, nowMs);
         }
-        return new AppendDecision.Write(records, stampsAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP);
+        return new AppendDecision.Write(records, stampsAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP, null);
     }
 
     private static AppendDecision rejected(Rejected why) {

@@ -169,7 +169,7 @@ public final class ProducerStates {
         Optional<Rejected> rejection = check(marker, transactionVersion);
         return rejection.isPresent()
                 ? new AppendDecision.Skip(rejection.get())
-                : new AppendDecision.Write(marker.batch(began(marker, offset), nowMs), RecordBatch.NO_TIMESTAMP);
+                : AppendDecision.Write.marker(marker.batch(began(marker, offset), nowMs));
     }
 
     /// Rejects a marker from an older producer epoch or coordinator epoch. From `transactionVersion` 2 on, every

@@ -37,7 +37,8 @@ public record LogState(
         LeaderEpochHistory epochs,
         long generation,
         long layout,
-        long writtenBytes)
+        long writtenBytes,
+        TimeOrder timeOrder)
         implements LogView {
 
     /// `endPosition` is the size of the last segment at publication. `sealedBytes` is the total size of the others.
@@ -64,7 +65,8 @@ public record LogState(
                 epochs.from(start),
                 generation,
                 layout,
-                writtenBytes);
+                writtenBytes,
+                timeOrder);
     }
 
     @Override

@@ -73,6 +73,9 @@ public interface LogView {
     /// The record with the largest timestamp among those below `limitOffset` (ListOffsets, KIP-734).
     Optional<TimestampAndOffset> maxTimestamp(long limitOffset);
 
+    /// Covers the batches that clients have appended to this replica since its log was opened.
+    TimeOrder timeOrder();
+
     /// The largest leader epoch that is not above `epoch`, and its end offset (KIP-101, KIP-279).
     EpochEnd endOf(int epoch);
 

@@ -7,6 +7,7 @@ import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.ReadResult;
+import io.chronik.log.read.TimeOrder;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.SegmentInfo;
@@ -219,6 +220,11 @@ final class TieredLog implements LogView {
     @Override
     public LogView from(long offset) {
         return new TieredLog(context, partition, remote, local, Math.max(startOffset, offset));
+    }
+
+    @Override
+    public TimeOrder timeOrder() {
+        return local.timeOrder();
     }
 
     @Override
