@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns cells into values for [Json]. Numbers keep all their digits. JSON has no NaN or infinity, so these become
@@ -32,27 +34,31 @@ public final class JsonCells {
     private JsonCells() {}
 
     /// Each row as a list.
-    public static List<List<@Nullable Object>> arrays(SqlPage page) {
-        List<CellKind> kinds = page.columns().stream().map(CellKind::of).toList();
-        List<List<@Nullable Object>> rows = new ArrayList<>();
-        for (List<@Nullable String> cells : page.rows()) {
-            List<@Nullable Object> row = new ArrayList<>(cells.size());
-            for (String cell : cells) row.add(cell == null ? null : value(kinds.get(row.size()), cell));
-            rows.add(row);
-        }
-        return rows;
+    public static Iterator<List<@Nullable Object>> arrays(SqlPage page) {
+        return values(page).iterator();
     }
 
     /// Each row as a map from the names of the columns. A repeated name gets a suffix, as in `id`, `id_1`.
-    public static List<Map<String, @Nullable Object>> objects(SqlPage page) {
+    public static Iterator<Map<String, @Nullable Object>> objects(SqlPage page) {
         List<String> names = uniqueNames(page.columns());
-        List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-        for (List<@Nullable Object> values : arrays(page)) {
-            Map<String, @Nullable Object> row = new LinkedHashMap<>();
-            for (int i = 0; i < names.size(); i++) row.put(names.get(i), values.get(i));
-            rows.add(row);
-        }
-        return rows;
+        return values(page).map(values -> object(names, values)).iterator();
+    }
+
+    private static Stream<List<@Nullable Object>> values(SqlPage page) {
+        List<CellKind> kinds = page.columns().stream().map(CellKind::of).toList();
+        return page.rowStream().map(cells -> array(kinds, cells));
+    }
+
+    private static List<@Nullable Object> array(List<CellKind> kinds, List<@Nullable String> cells) {
+        List<@Nullable Object> row = new ArrayList<>(cells.size());
+        for (String cell : cells) row.add(cell == null ? null : value(kinds.get(row.size()), cell));
+        return row;
+    }
+
+    private static Map<String, @Nullable Object> object(List<String> names, List<@Nullable Object> values) {
+        Map<String, @Nullable Object> row = new LinkedHashMap<>();
+        for (int i = 0; i < names.size(); i++) row.put(names.get(i), values.get(i));
+        return row;
     }
 
     public static List<String> uniqueNames(List<SqlColumn> columns) {

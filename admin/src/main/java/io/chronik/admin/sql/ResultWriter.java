@@ -5,25 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.admin.Json;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the pages of one result. Only NDJSON can hold an error. In the other formats a page with an error writes
 /// nothing, which leaves JSON and Parquet invalid, and the caller must report it.
+///
+/// It writes row by row, because the text of a page can be far larger than the page.
 public final class ResultWriter {
-    /// Valid in a JSON string, but a terminal acts on some of them.
-    private static final Pattern CONTROLS = Pattern.compile("[\\x7f-\\x9f]");
-
     private final ResultFormat format;
     private final OutputStream out;
     private boolean hasColumns;
     private boolean hasRows;
 
-    /// Does not flush or close `out`.
+    /// Does not flush or close `out`, which should be buffered.
     public ResultWriter(ResultFormat format, OutputStream out) {
         this.format = format;
         this.out = out;
@@ -35,69 +31,77 @@ public final class ResultWriter {
                 && page.error().isEmpty()
                 && (page.isLast() || !page.columns().isEmpty());
         hasColumns |= begins;
-        out.write(
-                switch (format) {
-                    case JSON -> json(document(page, begins));
-                    case NDJSON -> json(line(page, begins));
-                    case JSON_LINES -> json(objects(page));
-                    case CSV -> csv(page, begins).getBytes(UTF_8);
-                    case PARQUET -> page.data();
-                });
-    }
-
-    private String document(SqlPage page, boolean begins) {
-        StringBuilder text = new StringBuilder();
-        if (begins)
-            text.append("{\"columns\":").append(Json.line(page.columns())).append(",\"rows\":[");
-        if (page.data().length > 0) {
-            String rows = Json.line(JsonCells.arrays(page));
-            text.append(hasRows ? "," : "").append(rows, 1, rows.length() - 1);
-            hasRows = true;
+        switch (format) {
+            case JSON -> writeDocument(page, begins);
+            case NDJSON -> writeLine(page, begins);
+            case JSON_LINES -> {
+                for (var rows = JsonCells.objects(page); rows.hasNext(); ) writeJson(Json.line(rows.next()) + "\n");
+            }
+            case CSV -> writeCsv(page, begins);
+            case PARQUET -> out.write(page.data());
         }
+    }
+
+    private void writeDocument(SqlPage page, boolean begins) throws IOException {
+        if (begins) writeJson("{\"columns\":" + Json.line(page.columns()) + ",\"rows\":[");
+        writeArrays(page);
         if (page.isLast())
-            text.append("],\"truncated\":" + page.isTruncated() + ",\"stats\":" + Json.line(page.stats()) + "}\n");
-        return text.toString();
+            writeJson("],\"truncated\":" + page.isTruncated() + ",\"stats\":" + Json.line(page.stats()) + "}\n");
     }
 
-    private static String line(SqlPage page, boolean begins) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        if (begins) fields.put("columns", page.columns());
-        if (page.data().length > 0) fields.put("rows", JsonCells.arrays(page));
-        fields.put("stats", page.stats());
-        if (page.isLast()) fields.put("done", true);
-        if (page.isLast() && page.error().isEmpty()) fields.put("truncated", page.isTruncated());
-        fields.put("error", page.error());
-        return Json.line(fields) + "\n";
+    private void writeLine(SqlPage page, boolean begins) throws IOException {
+        writeJson(begins ? "{\"columns\":" + Json.line(page.columns()) + "," : "{");
+        if (page.data().length > 0) {
+            hasRows = false;
+            writeJson("\"rows\":[");
+            writeArrays(page);
+            writeJson("],");
+        }
+        writeJson("\"stats\":" + Json.line(page.stats()));
+        if (page.isLast()) {
+            String end = page.error()
+                    .map(error -> "\"error\":" + Json.line(error))
+                    .orElse("\"truncated\":" + page.isTruncated());
+            writeJson(",\"done\":true," + end);
+        }
+        writeJson("}\n");
     }
 
-    private static String objects(SqlPage page) {
-        return JsonCells.objects(page).stream()
-                .map(row -> Json.line(row) + "\n")
-                .collect(Collectors.joining());
+    private void writeArrays(SqlPage page) throws IOException {
+        for (var rows = JsonCells.arrays(page); rows.hasNext(); hasRows = true) {
+            if (hasRows) out.write(',');
+            writeJson(Json.line(rows.next()));
+        }
     }
 
-    private static byte[] json(String text) {
-        return CONTROLS.matcher(text)
-                .replaceAll(
-                        found -> "\\\\u00" + Integer.toHexString(found.group().charAt(0)))
-                .getBytes(UTF_8);
+    /// Escapes DEL and the C1 controls. They are valid in a JSON string, but a terminal acts on some of them.
+    private void writeJson(String text) throws IOException {
+        int first = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c < 0x7f || c > 0x9f) continue;
+            out.write((text.substring(first, at) + "\\u00" + Integer.toHexString(c)).getBytes(UTF_8));
+            first = at + 1;
+        }
+        out.write(text.substring(first).getBytes(UTF_8));
     }
 
-    private static String csv(SqlPage page, boolean begins) {
-        StringBuilder text = new StringBuilder();
+    private void writeCsv(SqlPage page, boolean begins) throws IOException {
         if (begins)
-            text.append(page.columns().stream()
+            out.write(page.columns().stream()
                     .map(column -> CsvCells.quotedIfNeeded(column.name()))
-                    .collect(Collectors.joining(",", "", "\r\n")));
+                    .collect(Collectors.joining(",", "", "\r\n"))
+                    .getBytes(UTF_8));
         List<CellKind> kinds = page.columns().stream().map(CellKind::of).toList();
-        for (List<@Nullable String> row : page.rows()) {
+        for (var rows = page.rowStream().iterator(); rows.hasNext(); ) {
+            List<@Nullable String> row = rows.next();
+            StringBuilder text = new StringBuilder();
             for (int i = 0; i < row.size(); i++) {
                 String cell = row.get(i);
                 if (i > 0) text.append(',');
                 if (cell != null) text.append(kinds.get(i) == CellKind.NUMBER ? cell : CsvCells.quotedIfNeeded(cell));
             }
-            text.append("\r\n");
+            out.write(text.append("\r\n").toString().getBytes(UTF_8));
         }
-        return text.toString();
     }
 }

@@ -6,13 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a [SqlPage]: for each cell its length in four bytes, or -1 for NULL, and its text in UTF-8.
 ///
-/// A scalar has the text of DuckDB's cast to VARCHAR, such as `true`, `1.50`, `inf`, `2026-01-31 12:00:00.5+00` or, for
-/// a
-/// BLOB, `a\x00`. Lists, structs and maps are JSON.
+/// A scalar has the text of DuckDB's cast to VARCHAR, such as `true`, `1.50`, `inf`, `2026-01-31 12:00:00.5+00` or,
+/// for a BLOB, `a\x00`. Lists, structs and maps are JSON.
 public final class Rows {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -35,17 +35,20 @@ public final class Rows {
         return all;
     }
 
-    static List<List<@Nullable String>> decode(byte[] data, int columns) {
-        List<List<@Nullable String>> rows = new ArrayList<>();
-        for (ByteBuffer in = ByteBuffer.wrap(data); columns > 0 && in.hasRemaining(); ) {
-            List<@Nullable String> row = new ArrayList<>(columns);
-            while (row.size() < columns) {
-                int length = in.getInt();
-                row.add(length < 0 ? null : new String(data, in.position(), length, UTF_8));
-                in.position(in.position() + Math.max(length, 0));
-            }
-            rows.add(row);
+    /// Decodes one row at a time, because rows as objects can take many times the memory of their page.
+    static Stream<List<@Nullable String>> decode(byte[] data, int columns) {
+        ByteBuffer in = ByteBuffer.wrap(data);
+        return Stream.iterate(in, rest -> columns > 0 && rest.hasRemaining(), rest -> rest)
+                .map(rest -> nextRow(rest, columns));
+    }
+
+    private static List<@Nullable String> nextRow(ByteBuffer in, int columns) {
+        List<@Nullable String> row = new ArrayList<>(columns);
+        while (row.size() < columns) {
+            int length = in.getInt();
+            row.add(length < 0 ? null : new String(in.array(), in.arrayOffset() + in.position(), length, UTF_8));
+            in.position(in.position() + Math.max(length, 0));
         }
-        return rows;
+        return row;
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.admin.sql;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The next part of a query's result. A page may have no data, and then only reports progress.
@@ -25,6 +26,11 @@ public record SqlPage(
     }
 
     public List<List<@Nullable String>> rows() {
+        return rowStream().toList();
+    }
+
+    /// Holds only one decoded row at a time.
+    public Stream<List<@Nullable String>> rowStream() {
         return Rows.decode(data, columns.size());
     }
 }

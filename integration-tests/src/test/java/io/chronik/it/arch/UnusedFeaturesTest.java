@@ -56,6 +56,8 @@ class UnusedFeaturesTest {
                             "io.chronik.queues.status.QueueStatusWiring",
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",
+                            "io.chronik.search.SearchFeature",
+                            "io.chronik.sql.SqlFeature",
                             "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.tiers.TiersFeature",
                             "io.chronik.tiers.store.StoreSettings",
@@ -80,6 +82,9 @@ class UnusedFeaturesTest {
                             "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.registry.store.RegistryView",
                             "io.chronik.registry.validation.ValidationThreads",
+                            "io.chronik.sql.node.NodeQueries",
+                            "io.chronik.sql.process.EngineProcesses",
+                            "io.chronik.sql.protocol.SqlQueries",
                             "io.chronik.telemetry.NodeTelemetry",
                             "io.chronik.tiers.node.NodeTiers",
                             "io.chronik.tiers.store.Stores",
@@ -87,6 +92,10 @@ class UnusedFeaturesTest {
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");
+            assertThat(ProcessHandle.of(node.pid()).orElseThrow().children())
+                    .noneMatch(child ->
+                            child.info().commandLine().orElse("").contains("-Djava.io.tmpdir=" + node.dataDir()));
+            assertThat(node.dataDir().resolve("sql")).doesNotExist();
 
             // When
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {

@@ -44,7 +44,7 @@ public final class Pages {
         }
     }
 
-    private static SSLContext trusting(Path authorities) throws GeneralSecurityException, IOException {
+    public static SSLContext trusting(Path authorities) throws GeneralSecurityException, IOException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream pem = Files.newInputStream(authorities)) {

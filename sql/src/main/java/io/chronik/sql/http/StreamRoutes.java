@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// The SQL routes of chronik-stream, with its names for fields and its status 400 for a failed query.
 final class StreamRoutes {
@@ -122,17 +121,18 @@ final class StreamRoutes {
         @Override
         public void write(SqlPage page) throws IOException {
             if (page.error().isPresent()) return;
-            StringBuilder text = new StringBuilder();
-            if (!hasBegun)
-                text.append("{\"columns\":" + Json.line(JsonCells.uniqueNames(page.columns())) + ",\"rows\":[");
+            if (!hasBegun) write("{\"columns\":" + Json.line(JsonCells.uniqueNames(page.columns())) + ",\"rows\":[");
             hasBegun = true;
-            for (Map<String, @Nullable Object> row : JsonCells.objects(page))
-                text.append(rowCount++ > 0 ? "," : "").append(Json.line(row));
+            for (var rows = JsonCells.objects(page); rows.hasNext(); )
+                write((rowCount++ > 0 ? "," : "") + Json.line(rows.next()));
             if (page.isLast())
-                text.append("],\"row_count\":" + rowCount + ",\"execution_time_ms\":"
+                write("],\"row_count\":" + rowCount + ",\"execution_time_ms\":"
                         + page.stats().elapsedMs() + ",\"truncated\":" + page.isTruncated() + ",\"stats\":"
                         + Json.line(page.stats()) + "}\n");
-            out.write(text.toString().getBytes(UTF_8));
+        }
+
+        private void write(String text) throws IOException {
+            out.write(text.getBytes(UTF_8));
         }
     }
 }

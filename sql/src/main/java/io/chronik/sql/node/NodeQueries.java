@@ -49,6 +49,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private final ClusterContext cluster;
     private final NodeSettings settings;
     private final QueryLimits limits;
+    private final int concurrency;
     private final ChildPool pool;
     private final QueryMetrics metrics;
     private final AtomicLong lastId = new AtomicLong();
@@ -63,11 +64,9 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         this.cluster = cluster;
         settings = cluster.node().config().settings();
         limits = processes.limits();
+        concurrency = settings.text(CONCURRENT).map(Integer::parseInt).orElse(processes.defaultConcurrency());
         pool = new ChildPool(
-                processes,
-                cluster.node().lanes().lane("sql"),
-                settings.number(CONCURRENT),
-                settings.longNumber("chronik.sql.idle.ms"));
+                processes, cluster.node().lanes().lane("sql"), concurrency, settings.longNumber("chronik.sql.idle.ms"));
         metrics = new QueryMetrics(pool);
     }
 
@@ -112,7 +111,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         if (isClosed) return Optional.of(SHUTTING_DOWN);
         // A query that was read to its end, or stopped, only waits for its child to be released.
         admitted.removeIf(PageSlot::isOver);
-        if (admitted.size() >= settings.number(CONCURRENT) + settings.number(QUEUED))
+        if (admitted.size() >= concurrency + settings.number(QUEUED))
             return Optional.of(new SqlError(
                     SqlError.Kind.BUSY,
                     "this node is busy: " + admitted.size() + " queries are running or waiting (" + CONCURRENT + ", "

@@ -34,6 +34,7 @@ public final class EngineProcesses implements AutoCloseable {
     private final Path childDirectories;
     private final MemoryBudget memory;
     private final QueryLimits limits;
+    private final int defaultConcurrency;
     private final int nice;
     private final Set<EngineProcess<?, ?>> running = ConcurrentHashMap.newKeySet();
     private final AtomicLong started = new AtomicLong();
@@ -50,11 +51,12 @@ public final class EngineProcesses implements AutoCloseable {
                 .map(path -> Path.of(path, "chronik-sql-" + config.nodeId()).toAbsolutePath())
                 .orElse(directory.resolve("library"));
         childDirectories = directory.resolve("children");
+        long machineBytes = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
+                .getTotalMemorySize();
         memory = settings.text(MEMORY)
                 .map(bytes -> new MemoryBudget(Long.parseLong(bytes)))
-                .orElseGet(() -> MemoryBudget.defaultFor(
-                        ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-                                .getTotalMemorySize()));
+                .orElse(MemoryBudget.defaultFor(machineBytes));
+        defaultConcurrency = memory.defaultConcurrency(machineBytes);
         int threads = settings.text(THREADS)
                 .map(Integer::parseInt)
                 .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_THREADS));
@@ -65,6 +67,11 @@ public final class EngineProcesses implements AutoCloseable {
     /// The node's `sql/`.
     public Path directory() {
         return directory;
+    }
+
+    /// How many queries this machine has the memory to run at a time.
+    public int defaultConcurrency() {
+        return defaultConcurrency;
     }
 
     public QueryLimits limits() {

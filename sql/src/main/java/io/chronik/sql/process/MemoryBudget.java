@@ -11,6 +11,12 @@ record MemoryBudget(long residentBytes) {
         return new MemoryBudget(Math.clamp(machineBytes / 8, 512 * MIB, 4096 * MIB));
     }
 
+    /// How many children fit into half of the machine's memory, from one to three. The rest is for the node, which a
+    /// container's runtime may kill together with a child.
+    int defaultConcurrency(long machineBytes) {
+        return Math.clamp(machineBytes / 2 / residentBytes, 1, 3);
+    }
+
     long heapBytes() {
         return Math.clamp(residentBytes / 4, 96 * MIB, 1024 * MIB);
     }

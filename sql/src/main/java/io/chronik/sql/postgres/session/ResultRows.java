@@ -63,7 +63,7 @@ final class ResultRows implements AutoCloseable {
         while (!rows.hasNext()) {
             if (!pages.isEmpty()) {
                 interruption.run();
-                rows = pages.remove().rows().iterator();
+                rows = pages.remove().rowStream().iterator();
             } else if (isRunning()) await();
             else if (failure != null) throw failure;
             else return null;
