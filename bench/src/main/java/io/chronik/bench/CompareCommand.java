@@ -5,6 +5,7 @@ import io.chronik.bench.broker.KafkaRecipe;
 import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.cases.Queries;
 import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.probe.DiskProbe;
 import io.chronik.bench.probe.MachineProbe;
@@ -87,6 +88,11 @@ final class CompareCommand implements Callable<Integer> {
                     "The size of the topics in tiers-join; the other tiers-* cases grow with it (default: ${DEFAULT-VALUE}).")
     private double tiersGb = Tiers.FULL_GB;
 
+    @Option(
+            names = "--query-records",
+            description = "The records of the sql-* and search-* cases (default: ${DEFAULT-VALUE}).")
+    private int queryRecords = Queries.FULL_RECORDS;
+
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
 
@@ -135,12 +141,14 @@ final class CompareCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--pairs, --faults, --kafka-faults and all durations must be more than 0");
         if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
+        if (queryRecords < 10_000)
+            throw new ParameterException(spec.commandLine(), "--query-records must be at least 10000");
         if (!unsaved && HEAP_VARIABLES.stream().anyMatch(name -> System.getenv(name) != null))
             throw new ParameterException(
                     spec.commandLine(),
                     "the tables are for the default heap: add --no-save, or unset "
                             + String.join(" and ", HEAP_VARIABLES));
-        return Bench.selected(spec, Cases.all(quietMinutes, tiersGb), cases);
+        return Bench.selected(spec, Cases.all(quietMinutes, tiersGb, queryRecords), cases);
     }
 
     private List<String> taking(List<String> brokers) {

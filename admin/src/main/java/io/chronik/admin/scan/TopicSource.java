@@ -27,8 +27,7 @@ public interface TopicSource extends AutoCloseable {
     OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs);
 
     /// The parts of `ranges` that can have records with a timestamp from `firstMs` to `lastMs`, both inclusive. They
-    /// may
-    /// have other records too. None is empty, and they are sorted by partition and offset.
+    /// may have other records too. None is empty, and they are sorted by partition and offset.
     List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs);
 
     /// Reads the beginning of a range that is not empty: about `maxBytes`, and at least one batch. Continue at

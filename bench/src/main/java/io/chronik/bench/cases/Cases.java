@@ -36,11 +36,11 @@ public final class Cases {
     private Cases() {}
 
     public static List<Case> all() {
-        return all(QUIET_MINUTES, Tiers.FULL_GB);
+        return all(QUIET_MINUTES, Tiers.FULL_GB, Queries.FULL_RECORDS);
     }
 
-    /// `quietMinutes` is how long the soaks last, and `tiersGb` the size of the [Tiers] cases.
-    public static List<Case> all(int quietMinutes, double tiersGb) {
+    /// `quietMinutes` is how long the soaks last. The others are the sizes of the [Tiers] and [Queries] cases.
+    public static List<Case> all(int quietMinutes, double tiersGb, int queryRecords) {
         List<Case> cases = new ArrayList<>();
         Applications.addTo(cases, BOTH, ALONE);
         javaProducers(cases);
@@ -82,6 +82,7 @@ public final class Cases {
         RegistryCases.addTo(cases, ALONE);
         cases.add(new Case.Lifecycle(LinkAgainstMirrorMaker.NAME, ALONE, 1, LinkAgainstMirrorMaker.FULL_SIZE::measure));
         new Tiers(tiersGb).addTo(cases, ALONE);
+        new Queries(queryRecords).addTo(cases, ALONE);
         clusters(cases, quietMinutes);
         return cases;
     }

@@ -24,6 +24,20 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, int threads)
         }
     }
 
+    /// The most resident memory that the process has had.
+    public static long peakResidentBytes(long pid) throws IOException {
+        return 1024 * number(Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:");
+    }
+
+    /// Empty if the process is gone. Unlike `ProcessHandle`, it does not truncate a long one.
+    public static String commandLine(long pid) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
     /// The CPU time of a JVM's JIT compiler threads.
     public static double compilerCpuSeconds(long pid) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {

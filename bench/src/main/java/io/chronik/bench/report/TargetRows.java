@@ -41,6 +41,7 @@ public final class TargetRows {
         LinkTargets.addTo(bars);
         QueueTargets.addTo(bars);
         TierTargets.addTo(bars);
+        QueryTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
         return bars;

@@ -27,10 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The node's end of a child process. Requests go to its standard input, responses come from its standard output, and
-/// its
-/// standard error goes to the node's log. The child ends when its input closes, so it never outlives the node. No
-/// method waits
-/// for the child, except [#close]. Thread-safe.
+/// its standard error goes to the node's log. The child ends when its input closes, so it never outlives the node. No
+/// method waits for the child, except [#close]. Thread-safe.
 public final class ChildProcess<Q, A> implements AutoCloseable {
     /// One of the reasons of [#ended].
     public static final String OUT_OF_HEAP = "it ran out of Java heap";
@@ -72,8 +70,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     }
 
     /// The future fails with [ChildEnded], or with a `Failure` that has the message of the handler's exception. Its
-    /// callbacks
-    /// must not block.
+    /// callbacks must not block.
     public CompletableFuture<A> send(Q request) {
         Frame frame = new Frame(lastId.incrementAndGet(), false, RecordCodec.write(protocol.requestType(), request));
         if (frame.body().length > Frame.MAX_BYTES)

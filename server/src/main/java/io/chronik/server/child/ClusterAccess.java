@@ -21,8 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// What a child process needs to be a Kafka client of its node's cluster, in the name of one principal. It is sent with
-/// each
-/// request, because the node's keys and its use of TLS change while it runs.
+/// each request, because the node's keys and its use of TLS change while it runs.
 ///
 /// @param clientId an encoded [Impersonation]
 /// @param keys present if nodes require TLS of each other

@@ -1,0 +1,44 @@
+package io.chronik.bench.cases;
+
+import io.chronik.bench.broker.BrokerCluster;
+import io.chronik.bench.load.Measured;
+import io.chronik.bench.query.QueriedNode;
+import io.chronik.bench.query.SearchMeasurement;
+import io.chronik.bench.query.SqlMeasurement;
+import io.chronik.bench.query.VectorMeasurement;
+import java.util.List;
+
+/// SQL and search on one node with its default settings.
+///
+/// @param records the size of the topics; the one with vectors has a hundredth of it
+public record Queries(int records) {
+    public static final int FULL_RECORDS = 5_000_000;
+
+    public static final String SQL = "sql-group-by";
+    public static final String TEXT = "search-text";
+    public static final String VECTORS = "search-vectors";
+
+    private interface Measurement {
+        Measured on(QueriedNode node) throws Exception;
+    }
+
+    void addTo(List<Case> cases, List<String> brokers) {
+        cases.add(new Case.Lifecycle(SQL, brokers, 3, onNode(node -> new SqlMeasurement(node, records).run())));
+        cases.add(new Case.Lifecycle(TEXT, brokers, 1, onNode(node -> new SearchMeasurement(node, records).run())));
+        cases.add(new Case.Lifecycle(
+                VECTORS, brokers, 1, onNode(node -> new VectorMeasurement(node, records / 100).run())));
+    }
+
+    private static Case.LifecycleRun onNode(Measurement measurement) {
+        return (recipe, work) -> {
+            try (BrokerCluster cluster = BrokerCluster.start(recipe, work, 1)) {
+                FirstContact.awaitMetadata(cluster.node(1));
+                try (QueriedNode node = new QueriedNode(cluster.target(), work)) {
+                    return measurement.on(node);
+                }
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
+            }
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package io.chronik.bench.query;
+
+/// The names of the figures of queries, as they stand in result files.
+public final class Figures {
+    public static final String MILLIONS = "millionRecords";
+    public static final String LOG_SECONDS = "logSeconds";
+    public static final String LOG_RATIO = "logTimeRatio";
+    public static final String COPIES_RATIO = "copiesTimeRatio";
+    public static final String BYTES_PERCENT = "timeRangeBytesPercent";
+    public static final String MEMORY_RATIO = "tenfoldMemoryRatio";
+    public static final String FIRST_SECONDS = "firstAnswerSeconds";
+    public static final String INDEXING_RATIO = "indexingRateRatio";
+    public static final String SIZE_RATIO = "indexSizeRatio";
+    public static final String SEARCH_P95_MS = "searchP95Ms";
+    public static final String FOUND_P99_MS = "foundP99Ms";
+    public static final String RECALL = "recallAt10";
+    public static final String PRODUCER_RATE = "producerRateRatio";
+    public static final String PRODUCER_P99 = "producerP99Ratio";
+
+    private Figures() {}
+}
