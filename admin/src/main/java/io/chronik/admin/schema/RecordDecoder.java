@@ -2,6 +2,7 @@ package io.chronik.admin.schema;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
@@ -73,7 +74,8 @@ public final class RecordDecoder {
             lookup = parse(client.source(key.subject(), client.schemaUsedFor(key.id(), key.subject())));
         } catch (Failure | KafkaException e) {
             int status = RegistryError.of(e).map(RegistryError::status).orElse(503);
-            if (status >= 500) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
+            boolean isDisabled = e instanceof Failure failure && RegistryConnection.isUnsupported(failure);
+            if (status >= 500 && !isDisabled) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
             boolean isUnknown = status == 404;
             lookup = new SchemaCache.Lookup.Miss(isUnknown ? "not in the registry" : AdminResults.reason(e), isUnknown);
         }

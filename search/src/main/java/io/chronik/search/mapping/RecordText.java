@@ -2,6 +2,7 @@ package io.chronik.search.mapping;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
@@ -23,6 +24,8 @@ public record RecordText(
         @Nullable String key, @Nullable String value, boolean isUndecodable, List<Map.Entry<String, String>> headers) {
 
     /// Does not change the positions of the buffers.
+    ///
+    /// @throws Failure if the record has a schema that cannot be looked up now
     public static RecordText decode(
             RecordDecoder decoder,
             String topic,
@@ -53,6 +56,10 @@ public record RecordText(
         return switch (decoder.decode(topic, part, schemaId, data.duplicate())) {
             case Decoded.AsJson decoded -> decoded.json();
             case Decoded.Plain _ -> text(data);
+            case Decoded.Undecodable undecodable
+            when decoder.isRegistryUnavailable() ->
+                throw new Failure("Cannot decode a record of " + topic
+                        + ", because the schema registry is unavailable (" + undecodable.reason() + ").");
             case Decoded.Undecodable _ -> null;
         };
     }

@@ -17,6 +17,12 @@ public final class SearchRefused extends RuntimeException {
         return new SearchRefused(400, "illegal_argument_exception", reason);
     }
 
+    /// Another node's copy of the index may be able to serve the search.
+    public static SearchRefused unavailable(String topic, String why) {
+        return new SearchRefused(
+                503, "no_shard_available_action_exception", "The index of [" + topic + "] is not available. " + why);
+    }
+
     /// The HTTP status.
     public int status() {
         return status;

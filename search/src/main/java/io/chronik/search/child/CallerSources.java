@@ -1,0 +1,70 @@
+package io.chronik.search.child;
+
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.server.child.ClusterAccess;
+import java.util.LinkedHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Keeps the connections of recent callers, because connecting costs more than a search. Thread-safe.
+final class CallerSources {
+    private static final int MAX_IDLE = 16;
+
+    /// [#closeUnused] is called about once a second.
+    private static final int MAX_IDLE_CALLS = 60;
+
+    private static final class Entry {
+        final TopicSource source;
+        int users;
+        int idleCalls;
+
+        Entry(TopicSource source) {
+            this.source = source;
+        }
+    }
+
+    private final Function<ClusterAccess, TopicSource> connect;
+    private final LinkedHashMap<ClusterAccess, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// @param connect must not block
+    CallerSources(Function<ClusterAccess, TopicSource> connect) {
+        this.connect = connect;
+    }
+
+    <T> T using(ClusterAccess access, Function<TopicSource, T> action) {
+        Entry entry = acquire(access);
+        try {
+            return action.apply(entry.source);
+        } finally {
+            release(entry);
+        }
+    }
+
+    void closeUnused() {
+        closeIdle(entry -> ++entry.idleCalls > MAX_IDLE_CALLS);
+    }
+
+    private synchronized Entry acquire(ClusterAccess access) {
+        Entry entry = entries.computeIfAbsent(access, _ -> new Entry(connect.apply(access)));
+        entry.users++;
+        entry.idleCalls = 0;
+        return entry;
+    }
+
+    private void release(Entry entry) {
+        synchronized (this) {
+            entry.users--;
+        }
+        closeIdle(_ -> entries.size() > MAX_IDLE);
+    }
+
+    /// Tests the entries that are not in use, the oldest first.
+    private synchronized void closeIdle(Predicate<Entry> isExpired) {
+        for (var all = entries.values().iterator(); all.hasNext(); ) {
+            Entry entry = all.next();
+            if (entry.users > 0 || !isExpired.test(entry)) continue;
+            all.remove();
+            entry.source.close();
+        }
+    }
+}

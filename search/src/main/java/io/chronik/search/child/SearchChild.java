@@ -1,0 +1,77 @@
+package io.chronik.search.child;
+
+import io.chronik.admin.scan.ClusterSource;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.search.SearchResponse;
+import io.chronik.search.index.Indexes;
+import io.chronik.search.protocol.SearchCall;
+import io.chronik.search.query.Searches;
+import io.chronik.server.child.ChildServer;
+import io.chronik.server.child.ClusterAccess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/// The main class of a node's search process. Its argument is the directory of the indexes.
+public final class SearchChild implements ChildServer.Handler<SearchCall, SearchResponse> {
+    /// An index waits this long for a leader that hangs.
+    private static final int INDEXING_TIMEOUT_MS = 10_000;
+
+    private final Indexes indexes;
+    private final Searches searches;
+    private final CallerSources callers = new CallerSources(access -> new ClusterSource(access.clientProperties()));
+    private @Nullable ClusterAccess ownAccess;
+    private @Nullable TopicSource ownSource;
+
+    private SearchChild(Path directory) {
+        indexes = new Indexes(directory, Runtime.getRuntime().maxMemory());
+        searches = new Searches(indexes, InstantSource.system());
+    }
+
+    public static void main(String[] arguments) {
+        // Each index has a virtual thread, so this is how many cores indexing can use, apart from merges.
+        int cores = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
+        System.setProperty("jdk.virtualThreadScheduler.parallelism", Integer.toString(cores));
+        // Lucene announces its use of the Vector API on standard error, which the node would log as warnings.
+        Logger.getLogger("").setLevel(Level.SEVERE);
+        ChildServer.serve(SearchCall.PROTOCOL, () -> new SearchChild(Path.of(arguments[0])));
+    }
+
+    @Override
+    public SearchResponse handle(SearchCall call) {
+        return switch (call) {
+            case SearchCall.Assign assign -> assign(assign);
+            case SearchCall.Mapping mapping -> searches.mapping(mapping.topics());
+            case SearchCall.Search search ->
+                callers.using(search.access(), source -> searches.search(source, search.topics(), search.body()));
+        };
+    }
+
+    private synchronized SearchResponse assign(SearchCall.Assign assign) {
+        callers.closeUnused();
+        TopicSource previous = ownSource;
+        TopicSource source =
+                previous != null && assign.access().equals(ownAccess) ? previous : connect(assign.access());
+        ownAccess = assign.access();
+        ownSource = source;
+        var statuses = indexes.assign(source, assign.settings(), assign.indexes());
+        if (previous != null && !previous.equals(source)) previous.close();
+        return new SearchResponse.Indexes(statuses);
+    }
+
+    /// Without retries, so that one partition's failure does not hold up the others.
+    private static TopicSource connect(ClusterAccess access) {
+        Map<String, Object> properties = access.clientProperties();
+        properties.put("request.timeout.ms", INDEXING_TIMEOUT_MS);
+        return new ClusterSource(properties, Duration.ZERO);
+    }
+
+    @Override
+    public void close() {
+        indexes.close();
+    }
+}

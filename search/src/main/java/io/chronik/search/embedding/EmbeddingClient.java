@@ -1,0 +1,140 @@
+package io.chronik.search.embedding;
+
+import io.chronik.search.embedding.EmbeddingFailed.Kind;
+import io.chronik.search.protocol.IndexingSettings.EmbeddingEndpoint;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Sends single requests to the embedding endpoint, without retries. Thread-safe.
+public final class EmbeddingClient implements AutoCloseable {
+    /// Longer texts are cut. Most models read far less.
+    public static final int MAX_TEXT_CHARS = 8_000;
+
+    /// 4,096 numbers with all of their digits, and indented.
+    private static final long MAX_BYTES_PER_VECTOR = 256 << 10;
+
+    private static final int MAX_DETAIL_CHARS = 300;
+
+    private final EmbeddingEndpoint endpoint;
+    private final HttpClient http;
+
+    public EmbeddingClient(EmbeddingEndpoint endpoint) {
+        this.endpoint = endpoint;
+        // Some model servers cannot handle the upgrade to HTTP/2. Redirects are not followed.
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    public EmbeddingEndpoint endpoint() {
+        return endpoint;
+    }
+
+    /// Blocks for at most the endpoint's timeout.
+    ///
+    /// @throws EmbeddingFailed if the request fails
+    public float[] embed(String text) {
+        return embed(List.of(text)).getFirst();
+    }
+
+    List<float[]> embed(List<String> texts) {
+        HttpResponse<byte[]> response = send(texts);
+        int status = response.statusCode();
+        if (status != 200) throw failure(status, response.body());
+        try {
+            return EmbeddingJson.vectors(response.body(), texts.size());
+        } catch (IOException _) {
+            throw new EmbeddingFailed(
+                    Kind.UNCLEAR, "The embedding endpoint's response does not have one embedding for each text.");
+        }
+    }
+
+    static String prefix(String text, int maxChars) {
+        if (text.length() <= maxChars) return text;
+        return text.substring(0, Character.isHighSurrogate(text.charAt(maxChars - 1)) ? maxChars - 1 : maxChars);
+    }
+
+    private HttpResponse<byte[]> send(List<String> texts) {
+        Future<HttpResponse<byte[]>> response = http.sendAsync(
+                request(texts),
+                HttpResponse.BodyHandlers.limiting(
+                        HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES_PER_VECTOR * (texts.size() + 1)));
+        try {
+            // A request's own timeout would not cover the body of the response.
+            return response.get(endpoint.timeoutMs(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            throw new EmbeddingFailed(
+                    Kind.UNCLEAR, "The embedding endpoint did not respond within " + endpoint.timeoutMs() + " ms.");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ConnectException)
+                throw new EmbeddingFailed(Kind.UNAVAILABLE, "Cannot connect to the embedding endpoint.");
+            throw new EmbeddingFailed(
+                    Kind.UNCLEAR, "The request to the embedding endpoint failed: " + detail("" + e.getCause()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new EmbeddingFailed(Kind.UNAVAILABLE, "The request to the embedding endpoint was cancelled.");
+        } finally {
+            response.cancel(true);
+        }
+    }
+
+    private HttpRequest request(List<String> texts) {
+        List<String> cut =
+                texts.stream().map(text -> prefix(text, MAX_TEXT_CHARS)).toList();
+        try {
+            HttpRequest.Builder request = HttpRequest.newBuilder(uri())
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(EmbeddingJson.request(endpoint.model(), cut)));
+            endpoint.apiKey().ifPresent(key -> request.header("Authorization", "Bearer " + key.strip()));
+            return request.build();
+        } catch (IllegalArgumentException _) {
+            // Its message would quote the key.
+            throw new EmbeddingFailed(
+                    Kind.UNAVAILABLE, "The URL or the API key of the embedding endpoint has invalid characters.");
+        }
+    }
+
+    /// OpenAI's clients are configured with the base URL, so that is accepted too.
+    private URI uri() {
+        String url = endpoint.url().replaceFirst("/+$", "");
+        if (url.endsWith("/v1")) return URI.create(url + "/embeddings");
+        URI uri = URI.create(endpoint.url());
+        return uri.getRawQuery() == null && "".equals(URI.create(url).getRawPath())
+                ? URI.create(url + "/v1/embeddings")
+                : uri;
+    }
+
+    private EmbeddingFailed failure(int status, byte[] body) {
+        String message = "The embedding endpoint responded with HTTP " + status;
+        // Such a response may quote a part of the key.
+        if (status == 401 || status == 403)
+            return new EmbeddingFailed(Kind.UNAVAILABLE, message + ". Check chronik.search.embedding.api.key.");
+        Kind kind = switch (status) {
+            case 400, 413, 422 -> Kind.REJECTED;
+            case 408, 424, 500, 502, 504 -> Kind.UNCLEAR;
+            default -> Kind.UNAVAILABLE;
+        };
+        String detail = detail(new String(body, StandardCharsets.UTF_8));
+        return new EmbeddingFailed(kind, message + (detail.isEmpty() ? "." : ": " + detail));
+    }
+
+    private String detail(String text) {
+        String key = endpoint.apiKey().orElse("").strip();
+        String hidden = key.isEmpty() ? text : text.replace(key, "[hidden]");
+        return prefix(hidden, MAX_DETAIL_CHARS).replaceAll("[\\p{Cc}\\s]+", " ").strip();
+    }
+
+    /// Requests that are in progress fail.
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

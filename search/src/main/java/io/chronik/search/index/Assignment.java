@@ -1,0 +1,30 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.search.embedding.EmbeddingClient;
+import io.chronik.search.protocol.IndexSpec;
+import io.chronik.search.protocol.IndexingSettings;
+import java.util.Optional;
+
+/// What all indexes of a node share.
+///
+/// @param bufferBytes the heap that each index may use for new documents
+/// @param mergeBytes the heap that a merge of vectors may use
+record Assignment(
+        TopicSource source,
+        IndexingSettings settings,
+        Optional<EmbeddingClient> embeddings,
+        long bufferBytes,
+        long mergeBytes) {
+    /// Empty unless the index has embeddings and the node has an endpoint.
+    String model(IndexSpec spec) {
+        return isEmbedded(spec)
+                ? embeddings.map(client -> client.endpoint().model()).orElse("")
+                : "";
+    }
+
+    static boolean isEmbedded(IndexSpec spec) {
+        return spec.vectors().isPresent()
+                && !spec.vectors().get().embeddedFields().isEmpty();
+    }
+}

@@ -1,0 +1,70 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.extension.RecordCodec;
+import io.chronik.search.mapping.FieldKind;
+import io.chronik.search.mapping.Mapping;
+import io.chronik.search.protocol.IndexSpec;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What an index holds. It is stored in Lucene's commit, so it always describes the committed documents.
+///
+/// @param model the model of the embeddings; empty if there are none
+/// @param dimensions 0 until they are known
+record Checkpoint(IndexSpec spec, String model, int dimensions, List<MappedPath> paths, List<Position> positions) {
+    /// Change this when the same records would give other documents. Indexes of another format are rebuilt.
+    static final String FORMAT = "1";
+
+    private static final String FORMAT_KEY = "chronik.format";
+    private static final String STATE_KEY = "chronik.checkpoint";
+
+    record MappedPath(String path, List<FieldKind> kinds, boolean isProse) {}
+
+    /// The index has the records [start, next) of the partition.
+    ///
+    /// @param leaderEpoch of the batch with the offset `next - 1`
+    /// @param needsSweep whether the index may have records that compaction has removed
+    record Position(int partition, long start, long next, int leaderEpoch, boolean needsSweep, Defects defects) {}
+
+    static Checkpoint empty(IndexSpec spec, String model) {
+        int dimensions = spec.vectors().flatMap(IndexSpec.Vectors::dimensions).orElse(0);
+        return new Checkpoint(spec, model, dimensions, List.of(), List.of());
+    }
+
+    /// Empty if the commit has another format.
+    static Optional<Checkpoint> of(Map<String, String> commitData) {
+        String state = commitData.get(STATE_KEY);
+        if (state == null || !FORMAT.equals(commitData.get(FORMAT_KEY))) return Optional.empty();
+        return Optional.of(RecordCodec.read(Checkpoint.class, state.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static List<MappedPath> paths(Mapping mapping) {
+        return mapping.fields().entrySet().stream()
+                .map(field -> new MappedPath(
+                        field.getKey(),
+                        List.copyOf(field.getValue()),
+                        mapping.prosePaths().contains(field.getKey())))
+                .toList();
+    }
+
+    Map<String, String> commitData() {
+        String state = new String(RecordCodec.write(Checkpoint.class, this), StandardCharsets.UTF_8);
+        return Map.of(FORMAT_KEY, FORMAT, STATE_KEY, state);
+    }
+
+    Mapping mapping() {
+        SortedMap<String, Set<FieldKind>> fields = new TreeMap<>();
+        Set<String> prose = new HashSet<>();
+        for (MappedPath path : paths) {
+            fields.put(path.path(), Set.copyOf(path.kinds()));
+            if (path.isProse()) prose.add(path.path());
+        }
+        return new Mapping(fields, prose);
+    }
+}

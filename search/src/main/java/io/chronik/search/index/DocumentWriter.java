@@ -1,0 +1,123 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.search.mapping.MappedRecord;
+import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.RecordAddress;
+import io.chronik.search.mapping.RecordMapper;
+import io.chronik.search.mapping.RecordText;
+import io.chronik.search.mapping.VectorField;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.header.Header;
+import org.apache.lucene.util.BytesRef;
+import org.jspecify.annotations.Nullable;
+
+/// Writes records to an index as documents. Only [#mapping] and [#vectors] are thread-safe.
+final class DocumentWriter {
+    /// Longer keys are identified by their SHA-256 hash.
+    private static final int MAX_PLAIN_KEY_BYTES = 64;
+
+    /// A record that is ready to be written, except for its embedding.
+    ///
+    /// @param identity null unless the record replaces earlier ones with its key
+    /// @param mapped null for a tombstone in a compacted topic
+    record Change(
+            long offset,
+            @Nullable BytesRef identity,
+            @Nullable MappedRecord mapped,
+            boolean isUndecodable) {
+        String embeddedText() {
+            return mapped == null ? "" : mapped.embeddedText();
+        }
+    }
+
+    private final IndexSpec spec;
+    private final IndexStore store;
+    private final RecordMapper mapper;
+    private volatile @Nullable VectorField vectors;
+
+    DocumentWriter(IndexStore store) {
+        Checkpoint checkpoint = store.committed();
+        this.store = store;
+        spec = checkpoint.spec();
+        mapper = new RecordMapper(spec, checkpoint.mapping());
+        vectors = spec.vectors()
+                .map(given -> new VectorField(given.field(), checkpoint.dimensions(), given.similarity()))
+                .orElse(null);
+    }
+
+    Mapping mapping() {
+        return mapper.mapping();
+    }
+
+    Optional<VectorField> vectors() {
+        return Optional.ofNullable(vectors);
+    }
+
+    int dimensions() {
+        return vectors().map(VectorField::dimensions).orElse(0);
+    }
+
+    /// @throws Failure if the record's schema cannot be looked up now
+    Change prepare(RecordCursor record, RecordDecoder decoder) {
+        ByteBuffer key = record.key();
+        ByteBuffer value = record.value();
+        BytesRef identity = spec.isCompacted() && key != null ? identity(record.partition(), key) : null;
+        if (identity != null && value == null) return new Change(record.offset(), identity, null, false);
+        List<Header> headers = record.headers();
+        RecordText text = RecordText.decode(decoder, spec.topic(), key, value, headers);
+        var address = new RecordAddress(record.partition(), record.offset());
+        return new Change(
+                record.offset(), identity, mapper.map(address, record.timestampMs(), text), text.isUndecodable());
+    }
+
+    /// @param embedding null unless the record has a text to embed
+    Defects write(Change change, float @Nullable [] embedding) throws IOException {
+        MappedRecord mapped = change.mapped();
+        BytesRef identity = change.identity();
+        if (mapped == null) {
+            if (identity != null) store.delete(identity);
+            return Defects.NONE;
+        }
+        float[] vector = embedding == null ? mapped.vector() : embedding;
+        boolean isRejected = vector != null && !addVector(vector, mapped);
+        if (identity == null) store.add(mapped.fields());
+        else store.replace(identity, mapped.fields());
+        return new Defects(change.isUndecodable() ? 1 : 0, mapped.skippedFields(), isRejected ? 1 : 0);
+    }
+
+    private boolean addVector(float[] vector, MappedRecord mapped) {
+        VectorField field = vectors;
+        if (field == null || field.defect(vector).isPresent()) return false;
+        if (field.dimensions() == 0) vectors = new VectorField(field.path(), vector.length, field.similarity());
+        mapped.fields().add(field.field(vector));
+        return true;
+    }
+
+    private static BytesRef identity(int partition, ByteBuffer key) {
+        boolean isHashed = key.remaining() > MAX_PLAIN_KEY_BYTES;
+        ByteBuffer name = isHashed ? sha256(key) : key.duplicate();
+        return new BytesRef(ByteBuffer.allocate(Integer.BYTES + name.remaining())
+                .putInt(isHashed ? ~partition : partition)
+                .put(name)
+                .array());
+    }
+
+    private static ByteBuffer sha256(ByteBuffer bytes) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(bytes.duplicate());
+            return ByteBuffer.wrap(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

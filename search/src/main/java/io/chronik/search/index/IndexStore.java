@@ -1,0 +1,179 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.search.mapping.Analyzers;
+import io.chronik.search.mapping.FieldKind;
+import io.chronik.search.mapping.FieldQueries;
+import io.chronik.search.mapping.Mapping;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.document.Field;
+import org.apache.lucene.document.SortedNumericDocValuesField;
+import org.apache.lucene.document.StringField;
+import org.apache.lucene.index.ConcurrentMergeScheduler;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.index.LogByteSizeMergePolicy;
+import org.apache.lucene.index.MergePolicy;
+import org.apache.lucene.index.ReaderManager;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TieredMergePolicy;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.IOUtils;
+
+/// The open Lucene index of one topic. One thread changes it, and any thread may read or refresh it.
+final class IndexStore implements Closeable {
+    /// Identifies a key within its partition, in a compacted topic.
+    private static final String IDENTITY = "id";
+
+    private static final double SMALL_SEGMENT_MB = 2;
+    private static final double LARGE_SEGMENT_MB = 2_048;
+
+    /// A merge builds the graph of its vectors on the heap.
+    private static final double GRAPH_BYTES_PER_VECTOR = 500;
+
+    private final Directory directory;
+    private final IndexWriter writer;
+    private final ReaderManager readers;
+    private Checkpoint committed;
+    private volatile boolean hasHiddenDeletes;
+
+    private IndexStore(Directory directory, IndexWriter writer, Checkpoint committed) throws IOException {
+        this.directory = directory;
+        this.writer = writer;
+        this.committed = committed;
+        readers = new ReaderManager(writer, true, false);
+    }
+
+    /// Continues the index in `path` if it can, and else starts an empty one.
+    static IndexStore open(Path path, IndexSpec spec, String model) throws IOException {
+        Directory directory = FSDirectory.open(path);
+        IndexWriter writer = null;
+        try {
+            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model);
+            writer = new IndexWriter(directory, config(spec));
+            return new IndexStore(directory, writer, checkpoint);
+        } catch (IOException | RuntimeException e) {
+            IOUtils.closeWhileHandlingException(writer, directory);
+            throw e;
+        }
+    }
+
+    private static IndexWriterConfig config(IndexSpec spec) {
+        var merges = new ConcurrentMergeScheduler();
+        merges.setMaxMergesAndThreads(6, 1);
+        return new IndexWriterConfig(Analyzers.named(spec.analyzer()))
+                .setCodec(new IndexCodec())
+                .setMergeScheduler(merges)
+                .setMergePolicy(mergePolicy(spec.isCompacted(), LARGE_SEGMENT_MB))
+                .setCommitOnClose(false)
+                // A search would wait for these merges.
+                .setMaxFullFlushMergeWaitMillis(0);
+    }
+
+    private static MergePolicy mergePolicy(boolean isCompacted, double largeSegmentMb) {
+        if (isCompacted)
+            return new TieredMergePolicy().setFloorSegmentMB(SMALL_SEGMENT_MB).setMaxMergedSegmentMB(largeSegmentMb);
+        // Merging only neighbours keeps the log's order: retention drops whole segments, and time ranges skip blocks.
+        var inOrder = new LogByteSizeMergePolicy();
+        inOrder.setMinMergeMB(SMALL_SEGMENT_MB);
+        inOrder.setMaxMergeMB(largeSegmentMb);
+        return inOrder;
+    }
+
+    /// @param bytes the heap for new documents; a merge of vectors may need as much again as `mergeBytes`
+    void limitMemory(long bytes, long mergeBytes, int dimensions) {
+        writer.getConfig().setRAMBufferSizeMB(bytes / 1e6);
+        if (dimensions == 0) return;
+        double segmentMb = mergeBytes / GRAPH_BYTES_PER_VECTOR * (Float.BYTES * dimensions + 50) / 1e6;
+        writer.getConfig()
+                .setMergePolicy(mergePolicy(committed.spec().isCompacted(), Math.min(LARGE_SEGMENT_MB, segmentMb)));
+    }
+
+    Checkpoint committed() {
+        return committed;
+    }
+
+    Analyzer analyzer() {
+        return writer.getAnalyzer();
+    }
+
+    void add(List<IndexableField> document) throws IOException {
+        writer.addDocument(document);
+    }
+
+    void replace(BytesRef identity, List<IndexableField> document) throws IOException {
+        document.add(new StringField(IDENTITY, identity, Field.Store.NO));
+        writer.updateDocument(new Term(IDENTITY, identity), document);
+        hasHiddenDeletes = true;
+    }
+
+    void delete(BytesRef identity) throws IOException {
+        writer.deleteDocuments(new Term(IDENTITY, identity));
+        hasHiddenDeletes = true;
+    }
+
+    /// Deletes the documents of the range, except those with the offsets `kept`.
+    void delete(OffsetRange range, long... kept) throws IOException {
+        if (range.isEmpty()) return;
+        var query = new BooleanQuery.Builder()
+                .add(
+                        FieldQueries.range(FieldKind.LONG, Mapping.PARTITION, range.partition(), range.partition()),
+                        BooleanClause.Occur.FILTER)
+                .add(
+                        FieldQueries.range(FieldKind.LONG, Mapping.OFFSET, range.start(), range.end() - 1),
+                        BooleanClause.Occur.FILTER);
+        if (kept.length > 0) {
+            query.add(
+                    SortedNumericDocValuesField.newSlowSetQuery(FieldKind.LONG.luceneName(Mapping.OFFSET), kept),
+                    BooleanClause.Occur.MUST_NOT);
+        }
+        writer.deleteDocuments(query.build());
+        hasHiddenDeletes = true;
+    }
+
+    /// Does nothing if nothing has changed. Returns whether it committed.
+    boolean commit(Checkpoint checkpoint) throws IOException {
+        if (checkpoint.equals(committed) && !writer.hasUncommittedChanges()) return false;
+        writer.setLiveCommitData(checkpoint.commitData().entrySet());
+        writer.commit();
+        committed = checkpoint;
+        return true;
+    }
+
+    /// Makes all changes visible to later readers.
+    void refresh() throws IOException {
+        hasHiddenDeletes = false;
+        readers.maybeRefreshBlocking();
+    }
+
+    /// Whether [#documents] may be too high until the next refresh.
+    boolean hasHiddenDeletes() {
+        return hasHiddenDeletes;
+    }
+
+    long documents() {
+        return writer.getDocStats().numDocs;
+    }
+
+    /// The caller must call `decRef`. The reader stays valid when the store is closed.
+    DirectoryReader acquire() throws IOException {
+        return readers.acquire();
+    }
+
+    /// Discards what has not been committed.
+    @Override
+    public void close() {
+        IOUtils.closeWhileHandlingException(readers, writer, directory);
+    }
+}

@@ -1,0 +1,16 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.search.embedding.BatchEmbedder;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/// What a step of indexing works with. The node can change it between steps.
+///
+/// @param readBytes the size of one read
+/// @param clock monotonic, in milliseconds
+record IndexingContext(TopicSource source, Optional<BatchEmbedder> embedder, int readBytes, LongSupplier clock) {
+    int batchSize() {
+        return embedder.isPresent() ? embedder.get().client().endpoint().batchSize() : 1;
+    }
+}

@@ -1,0 +1,57 @@
+package io.chronik.search.index;
+
+import io.chronik.search.embedding.EmbeddingClient;
+import io.chronik.search.embedding.EmbeddingFailed;
+import io.chronik.search.mapping.IndexView;
+import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.mapping.VectorField;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.index.IndexReader;
+
+/// Holds one reference to `reader`.
+record LuceneView(
+        IndexSpec spec,
+        IndexReader reader,
+        Mapping mapping,
+        Analyzer analyzer,
+        Optional<VectorField> vectors,
+        Optional<EmbeddingClient> embeddings,
+        boolean isReady)
+        implements IndexView {
+    @Override
+    public String topic() {
+        return spec.topic();
+    }
+
+    @Override
+    public Uuid topicId() {
+        return spec.topicId();
+    }
+
+    @Override
+    public float[] embed(String text) {
+        if (embeddings.isEmpty())
+            throw SearchRefused.invalid(
+                    String.valueOf(EmbeddingFailed.notConfigured().getMessage()));
+        try {
+            return embeddings.get().embed(text);
+        } catch (EmbeddingFailed e) {
+            throw new SearchRefused(502, "embedding_exception", "Cannot embed the query's text. " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            reader.decRef();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

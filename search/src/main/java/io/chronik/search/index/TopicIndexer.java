@@ -1,0 +1,165 @@
+package io.chronik.search.index;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.search.embedding.EmbeddingFailed;
+import io.chronik.search.index.Checkpoint.Position;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/// Indexes the partitions of one topic in turns, one step for each call. It has no thread and never sleeps. A round
+/// ends when the offsets that the log had at its start have been indexed. Not thread-safe.
+final class TopicIndexer {
+    private static final long DESCRIBE_INTERVAL_MS = 500;
+
+    /// @param problem why the index is not advancing
+    record Progress(long lagOffsets, Defects defects, Optional<String> problem) {
+        static final Progress NONE = new Progress(0, Defects.NONE, Optional.empty());
+    }
+
+    private final IndexSpec spec;
+    private final IndexStore store;
+    private final DocumentWriter documents;
+    private final List<PartitionIndexer> partitions = new ArrayList<>();
+    private final Backoff describing = new Backoff(1_000, 1_000);
+    private final Backoff embedding = new Backoff(5_000, 0);
+    private @Nullable SourceTopic topic;
+    private long describedMs;
+    private int turn;
+
+    TopicIndexer(IndexStore store, DocumentWriter documents) {
+        this.store = store;
+        this.documents = documents;
+        spec = store.committed().spec();
+        for (Position position : store.committed().positions())
+            partitions.add(new PartitionIndexer(position, store, documents));
+    }
+
+    /// Asks for the offsets of the partitions, and follows retention.
+    void poll(IndexingContext context) throws IOException {
+        SourceTopic current = describe(context);
+        if (current == null) return;
+        // One partition without a leader fails the whole request, so those that have failed are asked for singly.
+        List<PartitionIndexer> healthy = partitions.stream()
+                .filter(partition -> !partition.backoff().isFailing())
+                .toList();
+        boolean areObserved =
+                healthy.isEmpty() || observe(current, healthy, context).isEmpty();
+        for (PartitionIndexer partition : partitions) {
+            Backoff backoff = partition.backoff();
+            if (backoff.isFailing() ? !backoff.isDue(context.clock().getAsLong()) : areObserved) continue;
+            observe(current, List.of(partition), context)
+                    .ifPresent(
+                            failure -> partition.fail(failure, context.clock().getAsLong()));
+        }
+    }
+
+    void startRound() {
+        partitions.forEach(PartitionIndexer::startRound);
+    }
+
+    /// A round does not wait for partitions that cannot be read.
+    boolean hasFinishedRound() {
+        return topic == null
+                || partitions.stream()
+                        .allMatch(partition -> partition.hasFinishedRound()
+                                || partition.backoff().isFailing());
+    }
+
+    /// Whether all partitions could be read at the last attempt.
+    boolean isHealthy() {
+        return topic != null
+                && partitions.stream()
+                        .noneMatch(partition -> partition.backoff().isFailing());
+    }
+
+    /// Gives the next partition its turn. Returns the bytes that were read, or nothing if no partition can advance.
+    OptionalInt advance(IndexingContext context) throws IOException {
+        long nowMs = context.clock().getAsLong();
+        if (topic == null || !embedding.isDue(nowMs)) return OptionalInt.empty();
+        for (int i = 0; i < partitions.size(); i++) {
+            turn = (turn + 1) % partitions.size();
+            PartitionIndexer partition = partitions.get(turn);
+            if (partition.hasWork() && partition.backoff().isDue(nowMs))
+                return OptionalInt.of(advance(topic, partition, context));
+        }
+        embedding.succeed();
+        return OptionalInt.empty();
+    }
+
+    /// Returns whether there was anything to commit.
+    boolean commit() throws IOException {
+        return store.commit(new Checkpoint(
+                spec,
+                store.committed().model(),
+                documents.dimensions(),
+                Checkpoint.paths(documents.mapping()),
+                partitions.stream().map(PartitionIndexer::position).toList()));
+    }
+
+    Progress progress(long nowMs) {
+        long lag = 0;
+        Defects defects = Defects.NONE;
+        Optional<String> problem = embedding.problem(nowMs).or(() -> describing.problem(nowMs));
+        for (PartitionIndexer partition : partitions) {
+            lag += partition.lagOffsets();
+            defects = defects.plus(partition.position().defects());
+            if (problem.isEmpty()) problem = partition.backoff().problem(nowMs);
+        }
+        return new Progress(lag, defects, problem);
+    }
+
+    private int advance(SourceTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
+        try {
+            int bytes = partition.advance(current, context);
+            partition.backoff().succeed();
+            embedding.succeed();
+            return bytes;
+        } catch (Failure e) {
+            partition.fail(e, context.clock().getAsLong());
+        } catch (EmbeddingFailed e) {
+            embedding.fail(String.valueOf(e.getMessage()), context.clock().getAsLong());
+        }
+        return 0;
+    }
+
+    private Optional<Failure> observe(SourceTopic current, List<PartitionIndexer> asked, IndexingContext context)
+            throws IOException {
+        try {
+            List<Integer> ids = asked.stream().map(PartitionIndexer::partition).toList();
+            for (OffsetRange range : context.source().ranges(current, ids))
+                partitions.get(range.partition()).observe(range, context.clock().getAsLong());
+            return Optional.empty();
+        } catch (Failure e) {
+            return Optional.of(e);
+        }
+    }
+
+    /// Null while the topic is unknown.
+    private @Nullable SourceTopic describe(IndexingContext context) {
+        long nowMs = context.clock().getAsLong();
+        if (topic != null && nowMs - describedMs < DESCRIBE_INTERVAL_MS) return topic;
+        describedMs = nowMs;
+        try {
+            topic = context.source()
+                    .find(spec.topic())
+                    .filter(found -> found.id().equals(spec.topicId()))
+                    .orElse(null);
+            if (topic == null) describing.fail("The topic " + spec.topic() + " has been deleted.", nowMs);
+            else describing.succeed();
+        } catch (Failure e) {
+            describing.fail(String.valueOf(e.getMessage()), nowMs);
+        }
+        while (topic != null && partitions.size() < topic.partitionCount()) {
+            var empty = new Position(partitions.size(), 0, 0, -1, false, Defects.NONE);
+            partitions.add(new PartitionIndexer(empty, store, documents));
+        }
+        return topic;
+    }
+}

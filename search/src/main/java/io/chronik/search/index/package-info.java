@@ -1,0 +1,6 @@
+/// Keeps a Lucene index for each assigned topic, behind the log (ADR 0112). Start with
+/// [io.chronik.search.index.Indexes].
+@NullMarked
+package io.chronik.search.index;
+
+import org.jspecify.annotations.NullMarked;
