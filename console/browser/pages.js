@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
 import { testLinkPages } from "./link-pages.js";
+import { testQueryPages } from "./query-pages.js";
 import { testQueuePages } from "./queue-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, directory, openPage, startCluster, startProxy } from "./stage.js";
@@ -147,6 +148,7 @@ test("paging continues in both directions, and live records appear by themselves
 });
 
 testQueuePages({ page, dialog, open, see, button, fill, cells, confirm, look });
+testQueryPages({ page, dialog, open, see, button, cells, confirm, look, MARKUP });
 
 test("a group is reset with a preview, and that is undone", async () => {
   await open("groups");

@@ -23,6 +23,7 @@ final class Commands {
         commands.put("produce", () -> new io.chronik.cli.record.ProduceCommand());
         commands.put("consume", () -> new io.chronik.cli.record.ConsumeCommand());
         commands.put("sql", () -> new io.chronik.cli.sql.SqlCommand());
+        commands.put("search", () -> new io.chronik.cli.search.SearchCommand());
         commands.put("group", () -> new io.chronik.cli.group.GroupCommand());
         commands.put("queue", () -> new io.chronik.cli.queue.QueueCommand());
         commands.put("client", () -> new io.chronik.cli.inventory.ClientsCommand());

@@ -81,6 +81,8 @@ final class Assets {
     }
 
     private static Optional<Response.Body> body(String name) {
+        if (name.equals(DemoQuestion.MODULE))
+            return Optional.of(out -> out.write(DemoQuestion.module().getBytes(UTF_8)));
         if (name.equals(PageRegistry.MODULE))
             return Optional.of(out ->
                     out.write(PageRegistry.module(Assets.class.getClassLoader()).getBytes(UTF_8)));

@@ -30,12 +30,14 @@ export const isRetriable = (error) => error.status >= 429;
 /** The node's own errors are JSON. Anything else comes from a proxy. */
 async function failureOf(response) {
   const body = await response.json().catch(() => null);
-  if (body?.error) return failure(body.needsLogin ? 401 : response.status, String(body.error));
+  // The routes of search have the errors of Elasticsearch.
+  if (body?.error) return failure(body.needsLogin ? 401 : response.status, String(body.error.reason ?? body.error));
   const reason =
     response.status === 413 ? "does not accept a request of this size" : `responded with status ${response.status}`;
   return failure(response.status, `The proxy or node at ${location.host} ${reason}`);
 }
 
+/** `as` is json, text, blob, or stream for the response's body. */
 export async function request(method, path, { body, signal, as = "json" } = {}) {
   const token = sessionStorage.getItem(TOKEN);
   const gone = () => Promise.reject(failure(503, `The node at ${location.host} is not responding`));
@@ -44,13 +46,23 @@ export async function request(method, path, { body, signal, as = "json" } = {}) 
     // Authorization is left to the browser, which may need it for a proxy.
     headers: { "Chronik-Session": token ?? "none", ...(body && { "Content-Type": "application/json" }) },
     body: body && JSON.stringify(body),
-    // A download takes as long as the network needs.
-    signal: AbortSignal.any([as !== "blob" && AbortSignal.timeout(TIMEOUT_MS), signal].filter(Boolean)),
+    // A download or a stream takes as long as it needs.
+    signal: AbortSignal.any(
+      [!["blob", "stream"].includes(as) && AbortSignal.timeout(TIMEOUT_MS), signal].filter(Boolean),
+    ),
   }).catch(gone);
-  if (response.ok) return response[as]().catch(gone);
+  if (response.ok) return as === "stream" ? response.body : response[as]().catch(gone);
   const error = await failureOf(response);
   if (error.status === 401 && token) setToken(null);
   throw error;
+}
+
+/** Saves the response to a POST as a file. */
+export async function download(path, body, name, signal) {
+  const file = await request("POST", path, { body, signal, as: "blob" });
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: name });
+  link.click();
+  URL.revokeObjectURL(link.href);
 }
 
 export async function change(method, path, body) {

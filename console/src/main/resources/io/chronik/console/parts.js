@@ -76,11 +76,11 @@ export function Pager(total, query) {
 }
 
 /** Browsers offer the clipboard only to pages from HTTPS or localhost. */
-export const Copy = view(({ text, what }) => {
+export const Copy = view(({ text, what, label = "Copy" }) => {
   const [copied, setCopied] = useState();
   return (
     navigator.clipboard &&
-    Button(copied === text ? "Copied" : "Copy", () => navigator.clipboard.writeText(text).then(() => setCopied(text)), {
+    Button(copied === text ? "Copied" : label, () => navigator.clipboard.writeText(text).then(() => setCopied(text)), {
       "aria-label": `Copy ${what}`,
     })
   );

@@ -99,6 +99,14 @@ export function read(payload, reading) {
   return payload.text ?? new TextDecoder().decode(bytesOf(payload));
 }
 
+/** Like JSON.parse, but a number that would lose digits stays as it is written. `textOf` shows such a value. */
+export const parseExactly = (json) =>
+  JSON.parse(json, (_, value, context) =>
+    typeof value === "number" && context && context.source !== String(value) ? JSON.rawJSON(context.source) : value,
+  );
+
+export const textOf = (value) => (typeof value === "string" ? value : JSON.stringify(value));
+
 /** The properties of `Code` for a text that may be JSON. */
 export const asJson = (text) =>
   isJson(text) ? { text: indented(text), language: "json" } : { text, language: "text" };

@@ -19,7 +19,9 @@ final class CommandRehearsal {
         TrainingCommands commands = new TrainingCommands(directory);
         Process node = node();
         try (BufferedReader output = node.inputReader()) {
-            commands.run(address(output));
+            String address = address(output);
+            commands.run(address);
+            commands.runQueries(address);
         } finally {
             node.outputWriter().close();
             var _ = node.onExit().join();

@@ -28,6 +28,12 @@ record TrainingCommands(Path directory) {
         command("completion", "names", "topics", "-b", bootstrap);
     }
 
+    /// Only for the cache of commands, because a node that is never queried should not map these classes.
+    void runQueries(String bootstrap) {
+        command("sql", "SELECT 1", "-O", "/dev/null", "--stats", "-b", bootstrap);
+        command("search", "t", "v", "-b", bootstrap);
+    }
+
     /// Runs commands against a cluster that has lost a node.
     void runWithoutOne(String bootstrap) {
         command("produce", "t", "-f", input().toString(), "-b", bootstrap);

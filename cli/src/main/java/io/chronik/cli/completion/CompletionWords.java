@@ -101,7 +101,7 @@ final class CompletionWords {
             case "TOPIC", "TOPIC[:P,P]" -> "@topics";
             case "DELETED-TOPIC" -> "@trash";
             case "SUBJECT" -> "@subjects";
-            case "URL|FILE" -> "@files";
+            case "URL|FILE", "JSON|FILE" -> "@files";
             case "GROUP" -> "@groups";
             case "CLIENT-ID" -> "@clients";
             case "LINK" -> "@links";

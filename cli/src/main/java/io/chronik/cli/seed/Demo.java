@@ -16,11 +16,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -81,7 +85,9 @@ public final class Demo {
                 var producer = new KafkaProducer<>(properties, new StringSerializer(), new ByteArraySerializer())) {
             if (AdminResults.await(admin.listTopics().names()).containsAll(names)) return names;
             new DemoSchemas(new RegistryClient(registry::send), shop).generate().forEach((name, records) -> {
-                if (Seed.create(admin, topic(name, 1, Map.of()))) send(producer, records);
+                if (!Seed.create(admin, topic(name, 1, Map.of()))) return;
+                send(producer, records);
+                if (name.equals(DemoSchemas.REVIEWS)) enableSearch(admin, name, warnings);
             });
             return names;
         } catch (Failure e) {
@@ -140,6 +146,21 @@ public final class Demo {
     public void stop() {
         stopped.countDown();
         ended.completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
+    }
+
+    private static void enableSearch(Admin admin, String topic, Consumer<String> warnings) {
+        List<AlterConfigOp> changes = Stream.of(
+                        new ConfigEntry("chronik.search.enable", "true"),
+                        new ConfigEntry("chronik.search.analyzer", "english"))
+                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                .toList();
+        try {
+            AdminResults.await(
+                    admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
+                            .all());
+        } catch (Failure e) {
+            warnings.accept("the demo has no search index: " + e.getMessage());
+        }
     }
 
     private static NewTopic topic(String name, int partitions, Map<String, String> configs) {

@@ -80,8 +80,10 @@ final class DemoSchemas {
             records.add(record(SHIPMENTS, shipment.order, isTracked ? tracked : untracked, shipment));
             StockLevel level = new StockLevel(shop.anyArticle(), shop.anyCity(), random.nextInt(1, 500));
             records.add(record(STOCK, level.article, stock, level));
-            int stars = random.nextInt(1, 6);
-            Review review = new Review(shop.anyArticle(), stars, stars > 2 ? "Would buy again." : "Arrived late.");
+            // Every article gets every rating, so that the demo's questions always have an answer.
+            int stars = 1 + i % 5;
+            String article = shop.article(i);
+            Review review = new Review(article, stars, DemoReviews.comment(article, stars, shop));
             records.add(record(REVIEWS, review.article, reviews, review));
         }
         return records.stream().collect(Collectors.groupingBy(ProducerRecord::topic));

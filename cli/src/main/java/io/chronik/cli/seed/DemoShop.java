@@ -99,6 +99,11 @@ final class DemoShop {
         return any(ARTICLES).name;
     }
 
+    /// Goes through the articles in turn.
+    String article(int number) {
+        return ARTICLES.get(number % ARTICLES.size()).name;
+    }
+
     String anyCity() {
         return any(CITIES);
     }

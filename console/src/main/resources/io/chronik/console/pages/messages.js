@@ -1,4 +1,4 @@
-import { addressOf, pathOf, request } from "../api.js";
+import { addressOf, download, pathOf } from "../api.js";
 import { bytes, chronik, count, curl, oneLine, some, time } from "../format.js";
 import { Check, Choice, Field, Form, needs, useFields, useWork } from "../forms.js";
 import { Button, Command, Notice, Row, Stack, Table, Toned } from "../parts.js";
@@ -151,18 +151,8 @@ function Paging({ start, cursor, stopped, running }, query) {
   ];
 }
 
-async function download(name, records, format, raw) {
-  const file = await request("POST", pathOf("topic", name, "/export"), {
-    body: { format, raw, at: records.map(position).join(",") },
-    as: "blob",
-  });
-  const link = Object.assign(document.createElement("a"), {
-    href: URL.createObjectURL(file),
-    download: `${name}.${format}`,
-  });
-  link.click();
-  URL.revokeObjectURL(link.href);
-}
+const exportPage = (name, records, format, raw) =>
+  download(pathOf("topic", name, "/export"), { format, raw, at: records.map(position).join(",") }, `${name}.${format}`);
 
 function Preview(payload, reading) {
   if (!payload) return Toned("soft", "null");
@@ -195,7 +185,7 @@ export const Messages = view(({ name, query, session, topic }) => {
   const terms = termsOf(query);
   const search = useSearch(name, terms, live);
   const records = query.back ? search.records.toReversed() : search.records;
-  const exporting = useWork((format) => download(name, records, format, terms.raw));
+  const exporting = useWork((format) => exportPage(name, records, format, terms.raw));
   const usages = useUsages(name, records);
   const Export = (text, format) =>
     Button(text, () => exporting.run(format), {

@@ -3,6 +3,7 @@ import { bytes, chronik, oneLine } from "../format.js";
 import { Action, Field, needs, Opener, useFields } from "../forms.js";
 import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
+import { firstRows } from "../sql.js";
 import { tags, view } from "../view.js";
 import { GroupLink, TIME_LAG } from "./lag.js";
 import { MirrorNotice } from "./link-parts.js";
@@ -12,6 +13,7 @@ import { GroupTables } from "./queue-parts.js";
 import { Settings } from "./settings.js";
 import { PartitionTiers, useTopicStorage } from "./storage-parts.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
+import { TopicSearch } from "./topic-search.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
 
 const { a, h1 } = tags;
@@ -84,6 +86,7 @@ const TopicSettings = ({ name, query, session, topic: { may } }) =>
 
 const TABS = new Map([
   [undefined, ["Messages", Messages]],
+  ["search", ["Search", TopicSearch]],
   ["partitions", ["Partitions", Partitions]],
   ["groups", ["Groups", Groups]],
   ["settings", ["Settings", TopicSettings]],
@@ -103,6 +106,7 @@ export const Topic = view(({ name, tab, query, session }) => {
   return Stack(
     Row(
       h1(oneLine(name)),
+      loaded.data && a({ href: href(["sql"], { q: firstRows(name) }) }, "Query with SQL"),
       may && [
         Opener("Produce", "produce", null, { class: "main", ...needs(session, "WRITE", may), ...readOnly }),
         Opener("Delete", "delete", null, { ...needs(session, "DELETE", may), ...protection }),
@@ -115,7 +119,9 @@ export const Topic = view(({ name, tab, query, session }) => {
       [...TABS].map(([each, [title]]) => [title, address(each)]),
       address(tab),
     ),
-    Loaded(loaded, (topic) => content({ name, query, session, topic, size: size.data, storage })),
+    Loaded(loaded, (topic) =>
+      content({ name, query, session, topic, size: size.data, storage, settings: schemas.settings }),
+    ),
     query.do === "produce" &&
       loaded.data &&
       Produce({ name, at: query.on, raw: query.raw, subjects: schemas.subjects }),
