@@ -78,6 +78,11 @@ final class LogSegments {
         return rolled || all.isEmpty() ? all : all.subList(0, all.size() - 1);
     }
 
+    /// The end of the [#complete] segments of a log that ends at `endOffset`.
+    long sealedEndOffset(long endOffset) {
+        return rolled || all.isEmpty() ? endOffset : all.getLast().baseOffset();
+    }
+
     /// The current end of the last segment.
     LogState.Tail tail() {
         Segment last = last();

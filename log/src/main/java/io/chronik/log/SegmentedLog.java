@@ -151,6 +151,8 @@ final class SegmentedLog implements PartitionLog {
                 extent.epochs(),
                 synced.generation(),
                 segments.layout(),
+                segments.sealedEndOffset(extent.end()),
+                compaction.cleanEndOffset(),
                 writtenBytes,
                 timeOrder);
     }

@@ -9,6 +9,7 @@ import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.protocol.HttpError;
+import io.chronik.sql.copies.node.ParquetCopies;
 import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
 import io.chronik.sql.node.QueryMetrics;
@@ -19,6 +20,7 @@ import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.time.TimeLimitService;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds SQL to a node. Everything else is loaded by the first query.
@@ -26,6 +28,7 @@ public final class SqlFeature implements Feature {
     private final Lazy<EngineProcesses> processes =
             new Lazy<>(() -> new EngineProcesses(cluster().node().config()));
     private final Lazy<NodeQueries> queries = new Lazy<>(() -> new NodeQueries(cluster(), processes.get()));
+    private final ParquetCopies copies = new ParquetCopies(processes);
     private volatile @Nullable ClusterContext cluster;
     private @Nullable PostgresConfig postgres;
 
@@ -41,7 +44,12 @@ public final class SqlFeature implements Feature {
                 .text(PostgresConfig.LISTENER)
                 .orElse("off")
                 .equals("off")) postgres = PostgresConfig.of(node.config());
-        node.router().addLazily(List.of("/v1/sql", "/_sql"), () -> SqlRoutes.routes(() -> queries.get()));
+        node.router()
+                .addLazily(
+                        List.of("/v1/sql", "/_sql"),
+                        () -> Stream.concat(SqlRoutes.routes(() -> queries.get()).stream(), copies.routes().stream())
+                                .toList());
+        copies.configure(node);
         node.metrics().register(families -> QueryMetrics.collect(families, queries.ifBuilt(), processes.ifBuilt()));
     }
 
@@ -52,12 +60,14 @@ public final class SqlFeature implements Feature {
         context.node().lifecycle().onStop(queries);
         Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(queries.get()));
         Extensions.serve(context, TimeLimits.TAG, () -> new TimeLimitService(context));
+        copies.install(context);
     }
 
     @Override
     public void start(ServingContext serving) throws IOException {
         // Registered again, so that queries end before the replicas close.
         serving.node().lifecycle().onStop(queries);
+        copies.start(serving);
         if (postgres != null)
             serving.node()
                     .lifecycle()

@@ -10,6 +10,8 @@ import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.ClaimedStore;
+import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
 import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds tiered storage, backup and restore to a node. The rest is loaded only if the node has an object store, or when
 /// the metadata first has a remote log.
-public final class TiersFeature implements Feature, RemoteStorage {
+public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore {
     private volatile @Nullable Lazy<NodeTiers> tiers;
 
     // Guarded by this object's monitor.
@@ -164,6 +166,11 @@ public final class TiersFeature implements Feature, RemoteStorage {
     @Override
     public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
         return tiers().deleteRecords(partition, offset);
+    }
+
+    @Override
+    public Optional<ObjectStore> writable() {
+        return tiers().access().generation().isPresent() ? tiers().stores().own() : Optional.empty();
     }
 
     private NodeTiers tiers() {

@@ -37,6 +37,8 @@ public record LogState(
         LeaderEpochHistory epochs,
         long generation,
         long layout,
+        long sealedEndOffset,
+        long cleanEndOffset,
         long writtenBytes,
         TimeOrder timeOrder)
         implements LogView {
@@ -65,6 +67,8 @@ public record LogState(
                 epochs.from(start),
                 generation,
                 layout,
+                sealedEndOffset,
+                cleanEndOffset,
                 writtenBytes,
                 timeOrder);
     }

@@ -26,6 +26,12 @@ public interface LogView {
     /// Everything below this offset survives a crash of this machine.
     long durableEndOffset();
 
+    /// The end of the sealed segments, to which nothing is appended.
+    long sealedEndOffset();
+
+    /// The offset below which this replica has been compacted. Every compaction raises it.
+    long cleanEndOffset();
+
     /// Bytes in all segments.
     long sizeBytes();
 

@@ -53,6 +53,8 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_GROUPS,
         /// Asks a leader how much of its logs is uploaded.
         STORAGE_STATUS,
+        /// Asks a leader whether its logs have changed in a way that Parquet copies must follow.
+        PARQUET_COPIES,
         /// Asks which clients a node has seen.
         CLIENT_LIST,
         /// Asks whether a leader is alive, before a Metadata response names it.

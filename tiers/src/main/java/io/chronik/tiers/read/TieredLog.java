@@ -239,6 +239,16 @@ final class TieredLog implements LogView {
 
     /// Of the local log.
     @Override
+    public long sealedEndOffset() {
+        return local.sealedEndOffset();
+    }
+
+    @Override
+    public long cleanEndOffset() {
+        return local.cleanEndOffset();
+    }
+
+    @Override
     public long sizeBytes() {
         return local.sizeBytes();
     }

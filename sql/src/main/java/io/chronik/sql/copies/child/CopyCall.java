@@ -1,0 +1,16 @@
+package io.chronik.sql.copies.child;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.server.child.ChildProtocol;
+import io.chronik.server.child.ClusterAccess;
+
+/// A request to the child: write the records of `range` to the file `path`.
+///
+/// @param range if it is empty, the file has only the topic's current columns
+/// @param maxBytes the file ends after about this many bytes of the log
+public record CopyCall(
+        ClusterAccess access, SourceTopic topic, OffsetRange range, long maxBytes, long bytesPerSecond, String path) {
+    public static final ChildProtocol<CopyCall, WrittenFile> PROTOCOL =
+            new ChildProtocol<>(CopyCall.class, WrittenFile.class);
+}

@@ -1,0 +1,33 @@
+package io.chronik.sql.copies.child;
+
+import io.chronik.admin.scan.ClusterSource;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.server.child.ChildServer;
+import io.chronik.server.child.ClusterAccess;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// The main class of the child process that writes copies.
+public final class CopyChild implements ChildServer.Handler<CopyCall, WrittenFile> {
+    private @Nullable ClusterAccess access;
+    private @Nullable TopicSource source;
+
+    private CopyChild() {}
+
+    public static void main(String[] arguments) {
+        ChildServer.serve(CopyCall.PROTOCOL, CopyChild::new);
+    }
+
+    @Override
+    public synchronized WrittenFile handle(CopyCall call) {
+        TopicSource current = source;
+        if (current == null || !call.access().equals(access)) {
+            if (current != null) current.close();
+            current = new ClusterSource(call.access().clientProperties());
+            source = current;
+            access = call.access();
+        }
+        return new ParquetWriter(current, call.bytesPerSecond())
+                .write(call.topic(), call.range(), call.maxBytes(), Path.of(call.path()));
+    }
+}

@@ -1,0 +1,105 @@
+package io.chronik.sql.copies.child;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.record.PartitionSource;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+
+/// Throttles the reads of a source, and ends a scan early when it has read enough for one file. Thread-safe.
+final class MeteredSource implements TopicSource {
+    private final TopicSource source;
+    private final long bytesPerSecond;
+
+    // Guarded by this object's monitor.
+    private long resumeNs = System.nanoTime();
+    private @Nullable OffsetRange unread;
+    private long leftBytes;
+
+    MeteredSource(TopicSource source, long bytesPerSecond) {
+        this.source = source;
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /// Until [#endLimit], `range` is read from its start on, and seems to have no records after about `maxBytes`.
+    synchronized void limit(OffsetRange range, long maxBytes) {
+        unread = range;
+        leftBytes = maxBytes;
+    }
+
+    /// Returns the offset up to which the range was read.
+    synchronized long endLimit() {
+        long end = requireNonNull(unread).start();
+        unread = null;
+        return end;
+    }
+
+    @Override
+    public synchronized RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+        OffsetRange limited = unread;
+        if (limited != null && leftBytes <= 0)
+            return new RecordCursor(topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
+        if (limited != null && (range.partition() != limited.partition() || range.start() != limited.start()))
+            throw new IllegalStateException("a copy of " + limited + " must be read in order, but not at " + range);
+        while (resumeNs - System.nanoTime() > 0) LockSupport.parkNanos(resumeNs - System.nanoTime());
+        long beganNs = System.nanoTime();
+        RecordCursor cursor = source.read(topic, range, maxBytes);
+        resumeNs = beganNs + TimeUnit.SECONDS.toNanos(cursor.sizeBytes()) / bytesPerSecond;
+        if (limited != null) {
+            unread = limited.from(cursor.nextOffset());
+            leftBytes -= cursor.sizeBytes();
+        }
+        return cursor;
+    }
+
+    @Override
+    public List<SourceTopic> topics() {
+        return source.topics();
+    }
+
+    @Override
+    public Optional<SourceTopic> find(String name) {
+        return source.find(name);
+    }
+
+    @Override
+    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+        return source.ranges(topic, partitions);
+    }
+
+    @Override
+    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+        return source.firstAtOrAfter(topic, partition, timestampMs);
+    }
+
+    @Override
+    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+        return source.between(topic, ranges, firstMs, lastMs);
+    }
+
+    @Override
+    public RecordDecoder decoder() {
+        return source.decoder();
+    }
+
+    @Override
+    public RegistryClient registry() {
+        return source.registry();
+    }
+
+    /// The source outlives one file.
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,92 @@
+package io.chronik.sql.copies.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.server.child.ClusterAccess;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.impersonation.Impersonation;
+import io.chronik.sql.copies.child.CopyCall;
+import io.chronik.sql.copies.child.WrittenFile;
+import io.chronik.sql.process.EngineProcess;
+import io.chronik.sql.process.EngineProcesses;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Has a child process write the files. It starts with the first file, and ends when it is idle. Not thread-safe.
+final class ChildWriter implements CopyWriter, AutoCloseable {
+    private static final String MAIN_CLASS = "io.chronik.sql.copies.child.CopyChild";
+    /// Copies leave this much to the logs, or a fifth of a smaller disk.
+    private static final long RESERVED_BYTES = 2L << 30;
+
+    /// A file may take this long, plus the time that the throttle allows for a gibibyte.
+    private static final long TIMEOUT_SECONDS = 900;
+
+    private final ClusterContext cluster;
+    private final EngineProcesses processes;
+    private final long bytesPerSecond;
+    private @Nullable EngineProcess<CopyCall, WrittenFile> child;
+    private long lastUsedNs;
+
+    ChildWriter(ClusterContext cluster, EngineProcesses processes) {
+        this.cluster = cluster;
+        this.processes = processes;
+        bytesPerSecond = cluster.node().config().settings().longNumber("chronik.sql.parquet.max.bytes.per.second");
+    }
+
+    @Override
+    public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
+        requireRoom();
+        if (!cluster.node().config().settings().flag("chronik.sql.enable"))
+            throw new Failure("SQL is disabled on this node (chronik.sql.enable)");
+        EngineProcess<CopyCall, WrittenFile> process = child;
+        if (process == null || !process.isAlive() || process.isBloated()) {
+            close();
+            process = processes.start(MAIN_CLASS, CopyCall.PROTOCOL);
+            child = process;
+        }
+        var access = ClusterAccess.of(cluster.client(), Impersonation.OF_NODE);
+        try {
+            return process.send(new CopyCall(access, topic, range, maxBytes, bytesPerSecond, path.toString()))
+                    .get(TIMEOUT_SECONDS + (1L << 30) / bytesPerSecond, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Failure failure) throw failure;
+            throw new Failure(
+                    "the process that writes them has ended: "
+                            + requireNonNull(e.getCause()).getMessage(),
+                    e);
+        } catch (java.util.concurrent.TimeoutException e) {
+            process.kill("it stopped responding");
+            throw new Failure("the process that writes them has stopped responding", e);
+        } catch (InterruptedException e) {
+            process.kill("the node is shutting down");
+            Thread.currentThread().interrupt();
+            throw new Failure("the node is shutting down", e);
+        } finally {
+            lastUsedNs = System.nanoTime();
+        }
+    }
+
+    void closeIfIdle(long idleMs) {
+        if (System.nanoTime() - lastUsedNs >= TimeUnit.MILLISECONDS.toNanos(idleMs)) close();
+    }
+
+    @Override
+    public void close() {
+        if (child != null) child.close();
+        child = null;
+    }
+
+    private void requireRoom() {
+        File disk = cluster.node().config().storage().directory().toFile();
+        long reservedBytes = Math.min(RESERVED_BYTES, disk.getTotalSpace() / 5);
+        if (disk.getUsableSpace() < reservedBytes)
+            throw new Failure(
+                    "the disk has less than " + (reservedBytes >> 20) + " MiB free, which is left to the logs");
+    }
+}

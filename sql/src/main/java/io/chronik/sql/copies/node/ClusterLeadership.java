@@ -1,0 +1,144 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
+import io.chronik.log.read.NotLoaded;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.config.TopicSettings;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// Reads the state of logs from this node's replicas, and asks other nodes for theirs.
+final class ClusterLeadership implements Leadership {
+    private static final int TIMEOUT_MS = 2_000;
+    private static final Extension<DescribeLogs, LeaderLogs> EXTENSION =
+            new Extension<>(ParquetCopies.PEER_TAG, "Parquet copies", DescribeLogs.class, LeaderLogs.class);
+
+    private final ClusterContext cluster;
+    private final BooleanSupplier isServing;
+
+    record DescribeLogs(Uuid topicId, List<Integer> partitions) {}
+
+    record LeaderLogs(List<LeaderLog> logs) {}
+
+    /// @param isServing false while this node is fenced or cut off from the controller
+    ClusterLeadership(ClusterContext cluster, BooleanSupplier isServing) {
+        this.cluster = cluster;
+        this.isServing = isServing;
+    }
+
+    static void respond(ClusterContext cluster, ClientRequest request) {
+        DescribeLogs wanted =
+                EXTENSION.requestIn((DescribeClusterRequestData) request.body().data());
+        request.reply(new DescribeClusterResponse(EXTENSION.response(new LeaderLogs(local(cluster, wanted)))));
+    }
+
+    @Override
+    public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
+        List<PartitionImage> images = cluster.metadata()
+                .image()
+                .topic(topicId)
+                .map(TopicImage::partitions)
+                .orElse(List.of());
+        List<CompletableFuture<List<LeaderLog>>> responses = new ArrayList<>();
+        partitions.stream()
+                .filter(index ->
+                        index >= 0 && index < images.size() && images.get(index).hasLeader())
+                .collect(Collectors.groupingBy(index -> images.get(index).leader()))
+                .forEach((leader, led) -> responses.add(ask(leader, new DescribeLogs(topicId, led))));
+        Map<Integer, LeaderLog> logs = new TreeMap<>();
+        for (var response : responses) response.join().forEach(log -> logs.put(log.partition(), log));
+        return logs;
+    }
+
+    @Override
+    public boolean isLocal(Uuid topicId, LeaderLog log) {
+        return isServing.getAsBoolean()
+                && cluster.metadata()
+                        .image()
+                        .topic(topicId)
+                        .map(topic -> topic.partitions().get(log.partition()))
+                        .filter(now -> now.leader() == cluster.nodeId() && now.leaderEpoch() == log.leaderEpoch())
+                        .isPresent();
+    }
+
+    private CompletableFuture<List<LeaderLog>> ask(int nodeId, DescribeLogs request) {
+        if (nodeId == cluster.nodeId()) return CompletableFuture.completedFuture(local(cluster, request));
+        return cluster.peers()
+                .to(nodeId, PeerNetwork.Purpose.PARQUET_COPIES)
+                .send(new DescribeClusterRequest.Builder(EXTENSION.request(request)), TIMEOUT_MS)
+                .thenApplyAsync(
+                        response -> {
+                            response.release().run();
+                            var carrier = (DescribeClusterResponseData)
+                                    response.body().data();
+                            return EXTENSION
+                                    .responseIn(carrier)
+                                    .map(LeaderLogs::logs)
+                                    .orElse(List.of());
+                        },
+                        Thread::startVirtualThread)
+                .exceptionally(_ -> List.of())
+                .toCompletableFuture();
+    }
+
+    private static List<LeaderLog> local(ClusterContext cluster, DescribeLogs request) {
+        ClusterImage image = cluster.metadata().image();
+        Optional<String> name = image.topic(request.topicId()).map(TopicImage::name);
+        if (name.isEmpty()) return List.of();
+        boolean isCompacted = TopicSettings.logSettings(
+                        image, name.get(), cluster.node().config())
+                .compaction()
+                .enabled();
+        List<LeaderLog> logs = new ArrayList<>();
+        for (int index : request.partitions()) {
+            try {
+                cluster.replicas()
+                        .find(new TopicIdPartition(request.topicId(), index, name.get()))
+                        .map(Partition::view)
+                        .filter(view -> view.leading() && view.servesLatest())
+                        .ifPresent(view -> logs.add(describe(index, view, isCompacted)));
+            } catch (NotLoaded | LogFailure _) {
+                // The epochs of a tiered log are in the object store, and a later request may find them loaded.
+            }
+        }
+        return logs;
+    }
+
+    private static LeaderLog describe(int partition, PartitionView view, boolean isCompacted) {
+        LogView log = view.log();
+        return new LeaderLog(
+                partition,
+                view.leaderEpoch(),
+                view.startOffset(),
+                view.lastStableOffset(),
+                view.highWatermark(),
+                log.sealedEndOffset(),
+                isCompacted || log.cleanEndOffset() > log.startOffset() ? log.cleanEndOffset() : -1,
+                view.whole().epochs().starts().stream()
+                        .map(start -> new LeaderLog.EpochStart(start.epoch(), start.startOffset()))
+                        .toList());
+    }
+}

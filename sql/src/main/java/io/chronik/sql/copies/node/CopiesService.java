@@ -1,0 +1,59 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.sql.copies.query.CopiesRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// Tells the child of a query which files it may read. That needs READ on the topic, like a fetch.
+record CopiesService(ClusterContext cluster, Supplier<Optional<NodeCopies>> copies)
+        implements ExtensionService<CopiesRequest, CopiesRequest.Found> {
+    @Override
+    public Extension<CopiesRequest, CopiesRequest.Found> extension() {
+        return CopiesRequest.EXTENSION;
+    }
+
+    @Override
+    public void authorize(CopiesRequest request, ClientPermissions permissions) {
+        TopicImage topic = cluster.metadata()
+                .image()
+                .topic(request.topicId())
+                .orElseThrow(
+                        () -> new UnknownTopicIdException("There is no topic with the id " + request.topicId() + "."));
+        // The usual denial would reveal the topic's name.
+        if (!permissions.authorize(
+                Permission.of(ResourceType.TOPIC, AclOperation.READ).on(topic.name())))
+            throw new TopicAuthorizationException(
+                    permissions.principal() + " is not authorized to read the topic with the id " + topic.id() + ".");
+    }
+
+    @Override
+    public CopiesRequest.Found handle(CopiesRequest request, ClientPermissions permissions) {
+        Optional<TopicCopier> copier = copies.get().flatMap(all -> all.copier(request.topicId()));
+        if (copier.isEmpty()) return CopiesRequest.Found.NONE;
+        return switch (request) {
+            case CopiesRequest.FindCopies find ->
+                new CopiesRequest.Found(copier.get().find(find.ranges()));
+            case CopiesRequest.CheckColumns _ -> {
+                copier.get().doubtColumns();
+                yield CopiesRequest.Found.NONE;
+            }
+        };
+    }
+
+    @Override
+    public List<AdminChange> changes(CopiesRequest request, short errorCode) {
+        return List.of();
+    }
+}

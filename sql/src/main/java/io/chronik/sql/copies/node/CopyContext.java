@@ -1,0 +1,30 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.objectstore.ClaimedStore;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+/// What the copiers of a node's topics share.
+///
+/// @param store present if the node has an object store
+/// @param clockMs monotonic
+/// @param maxFileBytes about how many bytes of the log go into one file
+record CopyContext(
+        Leadership leadership,
+        CopyWriter writer,
+        Optional<ClaimedStore> store,
+        LongSupplier clockMs,
+        long settleMs,
+        long maxFileBytes,
+        Counters counters) {
+    record Counters(LongAdder writtenBytes, LongAdder failures, LongAdder damagedFiles) {
+        Counters() {
+            this(new LongAdder(), new LongAdder(), new LongAdder());
+        }
+    }
+
+    long nowMs() {
+        return clockMs.getAsLong();
+    }
+}

@@ -1,0 +1,11 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.sql.copies.child.WrittenFile;
+import java.nio.file.Path;
+
+/// Writes one file; see `CopyCall`. Blocks, and throws a `Failure`.
+interface CopyWriter {
+    WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path);
+}

@@ -1,0 +1,233 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.objectstore.ClaimedStore;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.sql.copies.bucket.BucketLayout;
+import io.chronik.sql.copies.bucket.TopicObjects;
+import io.chronik.sql.copies.disk.TopicFiles;
+import io.chronik.sql.copies.plan.CopyPlanner;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.process.EngineProcesses;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the copiers of all topics on one thread, and deletes the copies of topics that no longer want them. The thread
+/// exists only while there is such work. Thread-safe.
+final class NodeCopies implements AutoCloseable {
+    private static final long MAX_FILE_BYTES = 128 << 20;
+    /// In multiples of the settling time. The child outlasts the shortest interval between two small files.
+    private static final int CHILD_IDLE = 6;
+
+    private static final int STUCK = 30;
+    private static final long MAX_PAUSE_MS = 1_000;
+
+    private final ClusterContext cluster;
+    private final Path sqlDirectory;
+    private final ChildWriter writer;
+    private final CopyContext context;
+    private final Map<Uuid, TopicCopier> copiers = new ConcurrentHashMap<>();
+    private final Failures<String> rounds;
+    private final Failures<Path> deletions;
+
+    // Guarded by this object's monitor.
+    private @Nullable Thread thread;
+    private boolean hasNews;
+    private boolean isClosed;
+
+    NodeCopies(ServingContext serving, EngineProcesses processes) {
+        cluster = serving.cluster();
+        sqlDirectory = processes.directory();
+        writer = new ChildWriter(cluster, processes);
+        NodeSettings settings = serving.config().settings();
+        boolean hasStore =
+                !settings.set().getOrDefault("chronik.storage.url", "").isBlank();
+        context = new CopyContext(
+                new ClusterLeadership(cluster, () -> serving.obstacle().get().isEmpty()),
+                writer,
+                hasStore && cluster.replicas().remoteStorage() instanceof ClaimedStore store
+                        ? Optional.of(store)
+                        : Optional.empty(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                settings.longNumber("chronik.sql.parquet.settle.ms"),
+                MAX_FILE_BYTES,
+                new CopyContext.Counters());
+        Runnable count = context.counters().failures()::increment;
+        rounds = new Failures<>(topic -> "keep the Parquet copies of " + topic, context.clockMs(), count);
+        deletions = new Failures<>(
+                path -> "delete the Parquet copies of "
+                        + TopicFiles.topicOf(path).orElse(path.toString()),
+                context.clockMs(),
+                count);
+    }
+
+    /// The set of topics may have changed.
+    synchronized void wake() {
+        hasNews = true;
+        notifyAll();
+        if (thread == null && !isClosed)
+            thread = Thread.ofPlatform().daemon().name("chronik-sql-copies").start(this::run);
+    }
+
+    Optional<TopicCopier> copier(Uuid topicId) {
+        return Optional.ofNullable(copiers.get(topicId));
+    }
+
+    /// Asks the leaders, so that it includes all records that were acknowledged before the call.
+    CopyStatus status(TopicImage topic) {
+        Map<Integer, LeaderLog> logs =
+                context.leadership().logs(topic.id(), source(topic).partitions());
+        TopicCopier copier = copiers.get(topic.id());
+        if (copier != null) return copier.status(logs, topic.partitions().size());
+        long lag = logs.values().stream()
+                .mapToLong(log -> CopyPlanner.lag(List.of(), log))
+                .sum();
+        return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of());
+    }
+
+    /// As of each topic's last round.
+    List<CopyStatus> lastStatus() {
+        return copiers.values().stream()
+                .map(copier ->
+                        copier.status(copier.lastLogs(), copier.lastLogs().size()))
+                .sorted(Comparator.comparing(CopyStatus::topic))
+                .toList();
+    }
+
+    CopyContext.Counters counters() {
+        return context.counters();
+    }
+
+    List<String> findings() {
+        long stuckMs = STUCK * context.settleMs();
+        Stream<String> copying = Stream.concat(
+                        copiers.values().stream().flatMap(copier -> copier.problems(stuckMs).stream()),
+                        rounds.oldest(stuckMs).stream())
+                .map(problem -> problem + " The node keeps trying, and queries read the log where they must.");
+        return Stream.concat(copying, deletions.oldest(stuckMs).stream()).toList();
+    }
+
+    private void run() {
+        List<String> names = List.of();
+        Set<Path> leftovers = new TreeSet<>();
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                if (takeNews()) {
+                    ClusterImage image = cluster.metadata().image();
+                    names = ParquetCopies.topics(image).stream()
+                            .map(TopicImage::name)
+                            .toList();
+                    leftovers = leftovers(image);
+                }
+                leftovers.removeIf(directory -> deletions.attempt(directory, () -> delete(directory)));
+                boolean hasChanged = false;
+                for (String name : names) hasChanged |= rounds.attempt(name, () -> round(name));
+                writer.closeIfIdle(names.isEmpty() ? 0 : CHILD_IDLE * context.settleMs());
+                if (!hasChanged && !pause(names.isEmpty() && leftovers.isEmpty())) return;
+            }
+        } catch (InterruptedException _) {
+            // The node is shutting down, and ends the child.
+        }
+    }
+
+    private synchronized boolean takeNews() {
+        boolean had = hasNews;
+        hasNews = false;
+        return had;
+    }
+
+    /// Returns false if the thread should end.
+    @SuppressWarnings("WaitNotInLoop") // An early round does no harm.
+    private synchronized boolean pause(boolean isDone) throws InterruptedException {
+        if (hasNews) return true;
+        if (isDone) thread = null;
+        else wait(Math.min(context.settleMs() / 4, MAX_PAUSE_MS));
+        return !isDone;
+    }
+
+    private boolean round(String name) throws IOException {
+        Optional<TopicImage> found = cluster.metadata().image().topic(name);
+        if (found.isEmpty() || !isWanted(found.get().id())) return false;
+        SourceTopic topic = source(found.get());
+        TopicCopier copier = copiers.get(topic.id());
+        if (copier == null) {
+            copier = new TopicCopier(context, sqlDirectory, topic);
+            copiers.put(topic.id(), copier);
+        }
+        return copier.round(topic, () -> !Thread.currentThread().isInterrupted() && isWanted(topic.id()));
+    }
+
+    private boolean isWanted(Uuid topicId) {
+        ClusterImage image = cluster.metadata().image();
+        return image.topic(topicId)
+                .filter(topic -> ParquetCopies.isEnabled(image, topic.name()))
+                .isPresent();
+    }
+
+    /// Stops the copiers of the topics that `image` has no copies for, and returns their directories.
+    private Set<Path> leftovers(ClusterImage image) {
+        Set<Uuid> wanted =
+                ParquetCopies.topics(image).stream().map(TopicImage::id).collect(Collectors.toSet());
+        Set<Path> found = new TreeSet<>();
+        for (Uuid id : copiers.keySet()) found.add(TopicFiles.directory(sqlDirectory, id));
+        copiers.keySet().retainAll(wanted);
+        rounds.clear();
+        deletions.clear();
+        File[] existing = TopicFiles.root(sqlDirectory).toFile().listFiles();
+        if (existing != null) Stream.of(existing).map(File::toPath).forEach(found::add);
+        for (Uuid id : wanted) found.remove(TopicFiles.directory(sqlDirectory, id));
+        return found;
+    }
+
+    /// Every node deletes the topic's objects, so they go even if its leaders are lost. The directory goes last, so
+    /// that a restart resumes this.
+    private boolean delete(Path directory) throws IOException {
+        TopicFiles.deleteCopies(directory);
+        Optional<String> name = TopicFiles.topicOf(directory);
+        if (name.isPresent() && context.store().isPresent()) {
+            Uuid id = Uuid.fromString(directory.getFileName().toString());
+            new TopicObjects(context.store().get(), new BucketLayout(name.get(), id)).deleteAll();
+        }
+        Utils.delete(directory.toFile());
+        return true;
+    }
+
+    private static SourceTopic source(TopicImage topic) {
+        return new SourceTopic(topic.name(), topic.id(), topic.partitions().size(), false, true);
+    }
+
+    @Override
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            isClosed = true;
+            running = thread;
+        }
+        if (running == null) return;
+        running.interrupt();
+        try {
+            var _ = running.join(Duration.ofSeconds(10));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.chronik.sql.copies.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.base.Lazy;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.Route;
+import io.chronik.sql.copies.query.CopiesRequest;
+import io.chronik.sql.process.EngineProcesses;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+
+/// Adds Parquet copies to a node, in the phases of a feature. Nothing else is loaded until a topic enables them.
+public final class ParquetCopies {
+    static final String ENABLE = "chronik.sql.parquet.enable";
+    static final int PEER_TAG = 30_104;
+
+    private final Lazy<NodeCopies> copies;
+    private volatile @Nullable ServingContext serving;
+
+    public ParquetCopies(Supplier<EngineProcesses> processes) {
+        copies = new Lazy<>(() -> new NodeCopies(requireNonNull(serving), processes.get()));
+    }
+
+    public void configure(NodeContext node) {
+        node.metrics().register(families -> CopyReports.collect(families, copies.ifBuilt()));
+        node.health()
+                .add(() -> copies.ifBuilt().isEmpty() ? List.of() : copies.get().findings());
+    }
+
+    public List<Route> routes() {
+        return CopyReports.routes(() -> Optional.ofNullable(serving), copies);
+    }
+
+    public void install(ClusterContext cluster) {
+        Extensions.serve(cluster, CopiesRequest.TAG, () -> new CopiesService(cluster, copies::ifBuilt));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        PEER_TAG,
+                        request -> request.offLoop(request.guarded(() -> ClusterLeadership.respond(cluster, request))));
+    }
+
+    public void start(ServingContext context) {
+        serving = context;
+        context.node().lifecycle().onStop(copies);
+        // The copies of an earlier run may have to be deleted.
+        String[] existing = context.config()
+                .storage()
+                .directory()
+                .resolve("sql/copies")
+                .toFile()
+                .list();
+        if (existing != null && existing.length > 0) copies.get().wake();
+        context.cluster().metadata().addListener(this::onImage);
+    }
+
+    private void onImage(ImageDelta delta) {
+        for (ConfigResource resource : delta.configs()) {
+            if (isEnabled(delta.before(), resource) || isEnabled(delta.after(), resource)) {
+                copies.get().wake();
+                return;
+            }
+        }
+        if (copies.ifBuilt().isPresent() && hasOtherTopics(delta)) copies.get().wake();
+    }
+
+    private static boolean hasOtherTopics(ImageDelta delta) {
+        return delta.topics().stream()
+                .anyMatch(id -> delta.before().topic(id).isPresent()
+                        != delta.after().topic(id).isPresent());
+    }
+
+    /// The topics that have copies, by name.
+    static List<TopicImage> topics(ClusterImage image) {
+        return image.configs().keySet().stream()
+                .filter(resource -> isEnabled(image, resource))
+                .map(ConfigResource::name)
+                .sorted()
+                .flatMap(name -> image.topic(name).stream())
+                .toList();
+    }
+
+    static boolean isEnabled(ClusterImage image, String topic) {
+        return isEnabled(image, new ConfigResource(ConfigResource.Type.TOPIC, topic));
+    }
+
+    private static boolean isEnabled(ClusterImage image, ConfigResource resource) {
+        return resource.type() == ConfigResource.Type.TOPIC
+                && Boolean.parseBoolean(
+                        image.configOf(resource).getOrDefault(ENABLE, "").strip());
+    }
+}

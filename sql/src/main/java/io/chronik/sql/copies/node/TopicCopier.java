@@ -1,0 +1,228 @@
+package io.chronik.sql.copies.node;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.sql.copies.bucket.BucketLayout;
+import io.chronik.sql.copies.bucket.TopicObjects;
+import io.chronik.sql.copies.child.WrittenFile;
+import io.chronik.sql.copies.disk.TopicFiles;
+import io.chronik.sql.copies.plan.BucketPlanner;
+import io.chronik.sql.copies.plan.CopyFile;
+import io.chronik.sql.copies.plan.CopyPlanner;
+import io.chronik.sql.copies.plan.LayoutRefresh;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.TailSchedule;
+import io.chronik.sql.copies.query.CopiesRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Keeps one topic's local files, and the objects of the partitions that this node leads, in step with the log. One
+/// thread calls [#round]; the other methods are thread-safe.
+final class TopicCopier {
+    /// In multiples of the settling time: how often the files' attributes and the topic's columns are checked at most.
+    private static final int CHECK_INTERVAL = 5;
+
+    private final CopyContext context;
+    private final TopicFiles files;
+    private final FileChecks checks;
+    private final Optional<TopicObjects> objects;
+    private final Failures<Integer> writes;
+    private final Failures<Integer> uploads;
+    private final Map<Integer, TailSchedule> schedules = new HashMap<>();
+    private final LayoutRefresh refresh = new LayoutRefresh();
+    private final AtomicBoolean doubtsColumns = new AtomicBoolean();
+    private volatile SourceTopic topic;
+    private volatile Map<Integer, LeaderLog> lastLogs = Map.of();
+    private volatile OptionalLong layout = OptionalLong.empty();
+    private long nextColumnCheckMs = Long.MIN_VALUE;
+
+    TopicCopier(CopyContext context, Path sqlDirectory, SourceTopic topic) throws IOException {
+        this.context = context;
+        this.topic = topic;
+        CopyContext.Counters counters = context.counters();
+        files = TopicFiles.open(
+                TopicFiles.directory(sqlDirectory, topic.id()), topic.name(), counters.damagedFiles()::increment);
+        checks = new FileChecks(files, context.clockMs(), CHECK_INTERVAL * context.settleMs());
+        objects = context.store().map(store -> new TopicObjects(store, new BucketLayout(topic.name(), topic.id())));
+        String copies = " the Parquet copies of " + topic.name() + "-";
+        writes = new Failures<>(index -> "write" + copies + index, context.clockMs(), counters.failures()::increment);
+        uploads = new Failures<>(index -> "upload" + copies + index, context.clockMs(), counters.failures()::increment);
+    }
+
+    /// Writes and uploads at most one file for each partition, and returns whether anything has changed.
+    ///
+    /// @param isWanted false once the round should end early
+    boolean round(SourceTopic current, BooleanSupplier isWanted) throws IOException {
+        topic = current;
+        Map<Integer, LeaderLog> logs = context.leadership().logs(current.id(), current.partitions());
+        lastLogs = logs;
+        for (LeaderLog log : logs.values()) files.deleteIf(log.partition(), file -> !log.matches(file));
+        checks.scrub(current.partitions());
+        refresh.update(files.all(), context.nowMs());
+        boolean hasChanged = false;
+        for (LeaderLog log : logs.values()) {
+            if (!isWanted.getAsBoolean()) break;
+            hasChanged |= writes.attempt(log.partition(), () -> writeNext(log));
+            if (objects.isPresent() && isLeader(log))
+                hasChanged |= uploads.attempt(log.partition(), () -> uploadNext(objects.get(), log));
+            else uploads.forget(log.partition());
+        }
+        files.deleteUnfinished();
+        return hasChanged;
+    }
+
+    /// The files that a query may read for these ranges.
+    List<CopiesRequest.Entry> find(List<OffsetRange> ranges) {
+        Map<Integer, List<OffsetRange>> wanted = ranges.stream()
+                .filter(range -> !files.of(range.partition()).isEmpty())
+                .collect(Collectors.groupingBy(OffsetRange::partition));
+        Map<Integer, List<CopyFile>> matching = new TreeMap<>();
+        context.leadership().logs(topic.id(), wanted.keySet()).forEach((partition, log) -> {
+            List<OffsetRange> own = wanted.getOrDefault(partition, List.of());
+            matching.put(
+                    partition,
+                    matching(log).stream()
+                            .filter(file -> own.stream().anyMatch(range -> file.overlaps(range.start(), range.end())))
+                            .toList());
+        });
+        return checks.intact(matching);
+    }
+
+    void doubtColumns() {
+        doubtsColumns.set(true);
+    }
+
+    /// As of the last round.
+    Map<Integer, LeaderLog> lastLogs() {
+        return lastLogs;
+    }
+
+    CopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
+        long lag = 0;
+        long bucketLag = 0;
+        boolean isSettled = logs.size() == partitionCount && !doubtsColumns.get();
+        for (LeaderLog log : logs.values()) {
+            List<CopyFile> current = matching(log).stream()
+                    .filter(file -> layout.orElse(file.layout()) == file.layout())
+                    .toList();
+            lag += CopyPlanner.lag(current, log);
+            isSettled &= CopyPlanner.next(current, log, log.stableOffset(), _ -> false)
+                            .isEmpty()
+                    && current.size() == files.of(log.partition()).size();
+            if (objects.isEmpty() || !isLeader(log)) continue;
+            List<CopyFile> known = objects.get().known(log);
+            bucketLag += BucketPlanner.lag(known, log);
+            isSettled &= BucketPlanner.next(known, current, log, layout).isEmpty();
+        }
+        List<CopyFile> all = files.all();
+        return new CopyStatus(
+                topic.name(),
+                isSettled,
+                all.size(),
+                all.stream().mapToLong(CopyFile::sizeBytes).sum(),
+                lag,
+                bucketLag,
+                problems(0));
+    }
+
+    /// What has been failing for at least `minMs`.
+    List<String> problems(long minMs) {
+        return Stream.of(writes, uploads)
+                .flatMap(each -> each.oldest(minMs).stream())
+                .toList();
+    }
+
+    private boolean writeNext(LeaderLog log) throws IOException {
+        int partition = log.partition();
+        long nowMs = context.nowMs();
+        long dueOffset = schedules
+                .computeIfAbsent(partition, _ -> new TailSchedule(context.settleMs()))
+                .dueOffset(log, nowMs);
+        Optional<CopyPlanner.Write> next = CopyPlanner.next(files.of(partition), log, dueOffset, refresh::isOutdated);
+        if (next.isEmpty()) {
+            if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
+            nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
+            write(new OffsetRange(partition, log.stableOffset(), log.stableOffset()), 0, files.unfinished());
+            return true;
+        }
+        OffsetRange range = next.get().range();
+        WrittenFile written =
+                write(range, next.get().mayEndEarly() ? context.maxFileBytes() : Long.MAX_VALUE, files.unfinished());
+        CopyFile file = written.describe(range.start(), log.originAt(range.start()));
+        if (isStillValid(file, log)) files.publish(partition, file, written.contents(), context.nowMs());
+        return true;
+    }
+
+    private boolean uploadNext(TopicObjects bucket, LeaderLog log) throws IOException {
+        List<CopyFile> stored = bucket.list(log, context.nowMs());
+        Optional<BucketPlanner.Step> next = BucketPlanner.next(stored, matching(log), log, layout);
+        if (next.isEmpty() || !isLeader(log)) return false;
+        switch (next.get()) {
+            case BucketPlanner.Delete(List<CopyFile> wrong) -> bucket.delete(log.partition(), wrong);
+            case BucketPlanner.Upload upload -> upload(bucket, log, upload);
+        }
+        return true;
+    }
+
+    private void upload(TopicObjects bucket, LeaderLog log, BucketPlanner.Upload upload) throws IOException {
+        OffsetRange range = upload.range();
+        int partition = log.partition();
+        Optional<CopyFile> local = matching(log).stream()
+                .filter(each -> each.start() == range.start() && each.end() == range.end())
+                .findFirst();
+        CopyFile file;
+        Path path;
+        if (local.isPresent()) {
+            file = local.get();
+            path = files.path(partition, file);
+            if (checks.intact(Map.of(partition, List.of(file))).isEmpty()) return;
+        } else {
+            path = files.unfinished();
+            file = write(range, Long.MAX_VALUE, path).describe(range.start(), log.originAt(range.start()));
+            if (!isStillValid(file, log)) return;
+        }
+        if (!isLeader(log)) return;
+        bucket.delete(partition, upload.replaced());
+        bucket.put(partition, file, path);
+        // The next leader may have listed the objects already, and would upload these offsets again.
+        if (!isLeader(log)) bucket.delete(partition, List.of(file));
+    }
+
+    private WrittenFile write(OffsetRange range, long maxBytes, Path path) {
+        WrittenFile written = context.writer().write(topic, range, maxBytes, path);
+        context.counters().writtenBytes().add(written.sizeBytes());
+        refresh.onLayout(written.layout());
+        layout = refresh.layout();
+        doubtsColumns.set(false);
+        return written;
+    }
+
+    /// Whether all of the file was read from the log that `before` describes.
+    private boolean isStillValid(CopyFile file, LeaderLog before) {
+        LeaderLog after = context.leadership()
+                .logs(topic.id(), List.of(before.partition()))
+                .get(before.partition());
+        if (file.start() >= file.end()) throw new Failure("no batch was read at offset " + file.start());
+        if (after == null) throw new Failure("its leader does not respond");
+        return after.leaderEpoch() == before.leaderEpoch() && after.matches(file);
+    }
+
+    private List<CopyFile> matching(LeaderLog log) {
+        return files.of(log.partition()).stream().filter(log::matches).toList();
+    }
+
+    private boolean isLeader(LeaderLog log) {
+        return context.leadership().isLocal(topic.id(), log);
+    }
+}

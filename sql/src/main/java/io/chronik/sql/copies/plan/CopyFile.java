@@ -1,0 +1,60 @@
+package io.chronik.sql.copies.plan;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A Parquet file with the committed records of the offsets [start, end) of a partition. Its name holds all of this,
+/// so one rename or upload publishes a file together with its description.
+///
+/// @param layout a hash of the table's columns when the file was written
+public record CopyFile(long start, long end, Origin origin, long layout, long records, long sizeBytes, int crc32c) {
+    /// A file of another version is replaced.
+    private static final String VERSION = "v1";
+
+    private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})-" + VERSION
+            + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-([0-9a-f]+)\\.parquet");
+
+    /// Empty unless `name` is exactly what [#name] returns for some file.
+    public static Optional<CopyFile> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) return Optional.empty();
+        try {
+            CopyFile file = new CopyFile(
+                    Long.parseLong(parts.group(1)),
+                    Long.parseLong(parts.group(2)),
+                    new Origin(
+                            Long.parseLong(parts.group(3)),
+                            Integer.parseInt(parts.group(4)) - 1,
+                            Long.parseUnsignedLong(parts.group(5), 16)),
+                    Long.parseUnsignedLong(parts.group(6), 16),
+                    Long.parseLong(parts.group(7)),
+                    Long.parseLong(parts.group(8)),
+                    Integer.parseUnsignedInt(parts.group(9), 16));
+            return file.start < file.end && file.name().equals(name) ? Optional.of(file) : Optional.empty();
+        } catch (NumberFormatException tooLarge) {
+            return Optional.empty();
+        }
+    }
+
+    public String name() {
+        return String.format(
+                Locale.ROOT,
+                "%019d-%019d-%s-%d-%d-%x-%x-%d-%d-%x.parquet",
+                start,
+                end,
+                VERSION,
+                origin.lastOffset(),
+                origin.leaderEpoch() + 1,
+                origin.compaction(),
+                layout,
+                records,
+                sizeBytes,
+                crc32c);
+    }
+
+    public boolean overlaps(long otherStart, long otherEnd) {
+        return start < otherEnd && otherStart < end;
+    }
+}

@@ -1,0 +1,89 @@
+package io.chronik.sql.copies.plan;
+
+import io.chronik.admin.scan.OffsetRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Decides which local file of a partition to write next. Files are always sorted by offset, and do not overlap.
+public final class CopyPlanner {
+    static final int MIN_MERGED_FILES = 4;
+    private static final long MAX_MERGED_RECORDS = 1 << 20;
+    private static final long MAX_MERGED_BYTES = 32 << 20;
+
+    /// A file to write. It replaces the files that it overlaps.
+    ///
+    /// @param mayEndEarly whether the file may cover only the beginning of the range, to limit its size
+    public record Write(OffsetRange range, boolean mayEndEarly) {}
+
+    private CopyPlanner() {}
+
+    /// @param files those that match the log
+    /// @param dueOffset the offset up to which the partition should be copied now
+    /// @param isOutdated whether a file should be written again for its columns
+    public static Optional<Write> next(
+            List<CopyFile> files, LeaderLog log, long dueOffset, Predicate<CopyFile> isOutdated) {
+        // Queries skip the deleted records, but they must also leave the disk.
+        if (!files.isEmpty()
+                && files.getFirst().start() < log.startOffset()
+                && files.getFirst().end() <= log.stableOffset())
+            return Optional.of(
+                    replacing(log, log.startOffset(), files.getFirst().end()));
+        return merge(files, log)
+                .or(() ->
+                        gaps(files, log.partition(), log.startOffset(), Math.min(dueOffset, log.stableOffset()))
+                                .stream()
+                                .findFirst()
+                                .map(gap -> new Write(gap, true)))
+                .or(() -> files.stream()
+                        .filter(file -> file.end() <= log.stableOffset() && isOutdated.test(file))
+                        .findFirst()
+                        .map(file -> replacing(log, file.start(), file.end())));
+    }
+
+    /// The committed offsets that no file covers.
+    public static long lag(List<CopyFile> files, LeaderLog log) {
+        return gaps(files, log.partition(), log.startOffset(), log.stableOffset()).stream()
+                .mapToLong(gap -> gap.end() - gap.start())
+                .sum();
+    }
+
+    /// The parts of [start, end) that no file covers.
+    static List<OffsetRange> gaps(List<CopyFile> files, int partition, long start, long end) {
+        List<OffsetRange> gaps = new ArrayList<>();
+        OffsetRange rest = new OffsetRange(partition, start, end);
+        for (CopyFile file : files) {
+            if (!rest.before(file.start()).isEmpty()) gaps.add(rest.before(file.start()));
+            rest = rest.from(file.end());
+        }
+        if (!rest.isEmpty()) gaps.add(rest);
+        return gaps;
+    }
+
+    /// Finds adjacent small files of which none has more than half of their records. Each merge thus doubles the file
+    /// that a record is in, so a record is rewritten only a logarithmic number of times.
+    private static Optional<Write> merge(List<CopyFile> files, LeaderLog log) {
+        for (int first = 0; first < files.size(); first++) {
+            long records = 0;
+            long largest = 0;
+            long bytes = 0;
+            long end = -1;
+            for (int last = first; last < files.size(); last++) {
+                CopyFile file = files.get(last);
+                if (last > first && file.start() != files.get(last - 1).end()) break;
+                records += file.records();
+                largest = Math.max(largest, file.records());
+                bytes += file.sizeBytes();
+                if (records > MAX_MERGED_RECORDS || bytes > MAX_MERGED_BYTES || file.end() > log.stableOffset()) break;
+                if (last - first + 1 >= MIN_MERGED_FILES && 2 * largest <= records) end = file.end();
+            }
+            if (end >= 0) return Optional.of(replacing(log, files.get(first).start(), end));
+        }
+        return Optional.empty();
+    }
+
+    private static Write replacing(LeaderLog log, long start, long end) {
+        return new Write(new OffsetRange(log.partition(), start, end), false);
+    }
+}

@@ -1,0 +1,29 @@
+package io.chronik.sql.copies.query;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.sql.copies.plan.CopyFile;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+
+/// What the child of a query asks its node, in the name of the query's principal.
+public sealed interface CopiesRequest {
+    int TAG = 30_103;
+    Extension<CopiesRequest, Found> EXTENSION =
+            new Extension<>(TAG, "Parquet copies", CopiesRequest.class, Found.class);
+
+    Uuid topicId();
+
+    /// Asks for the files in these ranges that are intact and match the leaders' logs.
+    record FindCopies(Uuid topicId, List<OffsetRange> ranges) implements CopiesRequest {}
+
+    /// Reports that a file lacks a column, so that the node looks at the topic's columns again.
+    record CheckColumns(Uuid topicId) implements CopiesRequest {}
+
+    record Found(List<Entry> files) {
+        public static final Found NONE = new Found(List.of());
+    }
+
+    /// @param modifiedNs the file's modification time when its checksum was verified
+    record Entry(int partition, CopyFile file, long modifiedNs) {}
+}
