@@ -119,9 +119,11 @@ public final class EmbeddingClient implements AutoCloseable {
             return new EmbeddingFailed(Kind.UNAVAILABLE, message + ". Check chronik.search.embedding.api.key.");
         Kind kind = switch (status) {
             case 400, 413, 422 -> Kind.REJECTED;
-            case 408, 424, 500, 502, 504 -> Kind.UNCLEAR;
+            case 404, 408, 424, 500, 502, 504 -> Kind.UNCLEAR;
             default -> Kind.UNAVAILABLE;
         };
+        // These are reported without a probe, and the body may quote a record.
+        if (kind == Kind.UNAVAILABLE) return new EmbeddingFailed(kind, message + ".");
         String detail = detail(new String(body, StandardCharsets.UTF_8));
         return new EmbeddingFailed(kind, message + (detail.isEmpty() ? "." : ": " + detail));
     }

@@ -30,7 +30,7 @@ final class TopicIndex {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition forSearches = lock.newCondition();
     private final Condition forWorker = lock.newCondition();
-    private final Freshness freshness = new Freshness();
+    private final SearchWaits waits = new SearchWaits();
     private volatile @Nullable Open open;
     private volatile Progress progress = Progress.NONE;
     private volatile boolean isReady;
@@ -141,7 +141,7 @@ final class TopicIndex {
     boolean startRound() {
         lock.lock();
         try {
-            return freshness.startRound(clock.getAsLong());
+            return waits.startRound(clock.getAsLong());
         } finally {
             lock.unlock();
         }
@@ -149,7 +149,7 @@ final class TopicIndex {
 
     void endRound(boolean hasRead) {
         locked(() -> {
-            freshness.endRound(hasRead, clock.getAsLong());
+            waits.endRound(hasRead, clock.getAsLong());
             forSearches.signalAll();
         });
     }
@@ -159,7 +159,7 @@ final class TopicIndex {
         lock.lock();
         try {
             long leftNs = TimeUnit.MILLISECONDS.toNanos(ms);
-            while (leftNs > 0 && !isStopped && !(endsForSearch && freshness.isAwaited()))
+            while (leftNs > 0 && !isStopped && !(endsForSearch && waits.isAwaited()))
                 leftNs = forWorker.awaitNanos(leftNs);
         } finally {
             lock.unlock();
@@ -176,15 +176,15 @@ final class TopicIndex {
                     && !isStopped
                     && progress.problem().isEmpty()) leftNs = forSearches.awaitNanos(leftNs);
             long sinceMs = clock.getAsLong();
-            long ticket = freshness.request(sinceMs);
+            long ticket = waits.request(sinceMs);
             forWorker.signal();
-            while (open != null && !freshness.isServed(ticket)) {
-                long leftMs = freshness.deadlineMs(sinceMs) - clock.getAsLong();
+            while (open != null && !waits.isServed(ticket)) {
+                long leftMs = waits.deadlineMs(sinceMs) - clock.getAsLong();
                 if (leftMs <= 0) break;
                 var _ = forSearches.await(leftMs, TimeUnit.MILLISECONDS);
             }
-            freshness.onWaited(sinceMs, clock.getAsLong());
-            return freshness.isServed(ticket);
+            waits.onWaited(sinceMs, clock.getAsLong());
+            return waits.isServed(ticket);
         } finally {
             lock.unlock();
         }

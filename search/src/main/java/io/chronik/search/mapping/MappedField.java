@@ -12,6 +12,7 @@ import org.apache.lucene.document.SortedSetDocValuesField;
 import org.apache.lucene.document.TextField;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.StringHelper;
 
 /// What an index knows of one path. It turns the path's values into Lucene fields.
 final class MappedField {
@@ -91,7 +92,7 @@ final class MappedField {
             at = text.indexOf(' ', at + 1);
             if (at < 0) return false;
         }
-        int bit = Math.floorMod((text.hashCode() * 0x9E3779B9) >> 16, SKETCH_BITS);
+        int bit = Math.floorMod(StringHelper.murmurhash3_x86_32(new BytesRef(text), 0), SKETCH_BITS);
         if (!sentences.get(bit)) sentenceBits++;
         sentences.set(bit);
         return sentenceBits > PROSE_BITS;

@@ -2,7 +2,7 @@ package io.chronik.search.index;
 
 /// Decides how long a search waits for the indexer. Normally it waits for a round that starts after it, so that it
 /// finds every record that was acknowledged before it. Not thread-safe.
-final class Freshness {
+final class SearchWaits {
     /// An indexer whose round lasts longer is behind, and searches do not wait for it.
     static final long MAX_WAIT_MS = 500;
 

@@ -1,0 +1,179 @@
+package io.chronik.search.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.record.PartitionSource;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// One topic with leader epochs, whose partitions can be truncated, compacted and taken offline.
+final class SimulatedTopic implements TopicSource {
+    /// @param id unique in the topic; negative for a tombstone
+    record Entry(long offset, String key, long id) {}
+
+    private record Batch(long base, long end, int epoch, List<Entry> entries) {}
+
+    static final class Log {
+        private final List<Batch> batches = new ArrayList<>();
+        /// Truncation never goes below this offset, and retention and compaction never above it.
+        private long stable;
+
+        private long start;
+        int epoch;
+        boolean isOffline;
+
+        long end() {
+            return batches.isEmpty() ? 0 : batches.getLast().end();
+        }
+
+        List<Entry> entries() {
+            return batches.stream()
+                    .flatMap(batch -> batch.entries().stream())
+                    .filter(entry -> entry.offset() >= start)
+                    .toList();
+        }
+
+        void deleteSome(RandomGenerator random) {
+            start = random.nextLong(start, end() + 1);
+            for (Batch batch : batches) {
+                if (batch.base() < start) stable = Math.max(stable, batch.end());
+            }
+        }
+
+        void truncate(RandomGenerator random) {
+            long offset = random.nextLong(stable, end() + 1);
+            batches.removeIf(batch -> batch.base() >= offset);
+            epoch++;
+        }
+
+        /// Removes replaced records and tombstones. Like Kafka, it never touches the last batch.
+        void compact() {
+            if (batches.isEmpty()) return;
+            Map<String, Long> latest = new HashMap<>();
+            entries().forEach(entry -> latest.put(entry.key(), entry.offset()));
+            for (Batch batch : batches.subList(0, batches.size() - 1))
+                batch.entries().removeIf(e -> e.id() < 0 || e.offset() != latest.getOrDefault(e.key(), -1L));
+            batches.removeIf(batch -> batch.entries().isEmpty());
+            stable = end();
+        }
+    }
+
+    final List<Log> logs = new ArrayList<>();
+    final Uuid id = Uuid.randomUuid();
+    private long lastId;
+
+    void append(Log log, int count, RandomGenerator random) {
+        List<Entry> entries = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            // Some keys are too long to be a term.
+            int key = random.nextInt(12);
+            entries.add(new Entry(
+                    log.end() + i, "k".repeat(key == 0 ? 40_000 : 1) + key, random.nextInt(4) == 0 ? -1 : ++lastId));
+        }
+        log.batches.add(new Batch(log.end(), log.end() + count, log.epoch, entries));
+    }
+
+    @Override
+    public List<SourceTopic> topics() {
+        return List.of(new SourceTopic("t", id, logs.size(), false, true));
+    }
+
+    @Override
+    public Optional<SourceTopic> find(String name) {
+        return Optional.of(topics().getFirst());
+    }
+
+    @Override
+    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+        return partitions.stream()
+                .map(partition -> new OffsetRange(
+                        partition, online(partition).start, online(partition).end()))
+                .toList();
+    }
+
+    @Override
+    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+        throw new UnsupportedOperationException();
+    }
+
+    /// `maxBytes` is the number of batches.
+    @Override
+    public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+        Log log = online(range.partition());
+        if (range.start() < log.start || range.start() >= log.end())
+            throw new Failure("out of range", new OffsetOutOfRangeException("out of range"));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        log.batches.stream()
+                .filter(batch -> batch.end() > range.start())
+                .limit(maxBytes)
+                .forEach(batch -> bytes.writeBytes(Utils.toArray(encode(batch).buffer())));
+        MemoryRecords batches = MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray()));
+        return new RecordCursor("t", range, new PartitionSource.Chunk(batches, List.of(), log.start));
+    }
+
+    @Override
+    public RecordDecoder decoder() {
+        return RecordDecoder.NONE;
+    }
+
+    @Override
+    public RegistryClient registry() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void close() {}
+
+    private Log online(int partition) {
+        if (logs.get(partition).isOffline) throw new Failure("Cannot read t-" + partition + ": it has no leader.");
+        return logs.get(partition);
+    }
+
+    private static MemoryRecords encode(Batch batch) {
+        try (MemoryRecordsBuilder builder = MemoryRecords.builder(
+                ByteBuffer.allocate(256),
+                (byte) 2,
+                Compression.NONE,
+                TimestampType.CREATE_TIME,
+                batch.base(),
+                -1,
+                batch.epoch())) {
+            for (Entry entry : batch.entries())
+                builder.appendWithOffset(entry.offset(), 1, entry.key().getBytes(UTF_8), value(entry));
+            builder.overrideLastOffset(batch.end() - 1);
+            return builder.build();
+        }
+    }
+
+    private static byte @Nullable [] value(Entry entry) {
+        return entry.id() < 0 ? null : ("{\"id\":" + entry.id() + "}").getBytes(UTF_8);
+    }
+}

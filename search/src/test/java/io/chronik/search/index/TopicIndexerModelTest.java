@@ -1,0 +1,179 @@
+package io.chronik.search.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.search.index.SimulatedTopic.Entry;
+import io.chronik.search.index.SimulatedTopic.Log;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.apache.lucene.index.DirectoryReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TopicIndexerModelTest {
+    private static final int SEEDS = 6 * Integer.getInteger("search.scale", 1);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void indexEqualsTheLogAfterCrashesFailoversTruncationRetentionAndCompaction() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            try (History history = new History(seed, directory.resolve("seed-" + seed), seed % 2 == 0)) {
+                for (int phase = 0; phase < 8; phase++) {
+                    for (int step = 0; step < 60; step++) history.step();
+                    assertThat(history.settle())
+                            .as("seed %d, phase %d", seed, phase)
+                            .isEqualTo(history.expected());
+                }
+            }
+        }
+    }
+
+    @Test
+    void partitionWithoutLeaderIsReportedAndHoldsUpNoOther() throws IOException {
+        try (History history = new History(1, directory, false)) {
+            // Given
+            history.topic.logs.add(new Log());
+            for (Log log : history.topic.logs) history.topic.append(log, 3, history.random);
+            history.topic.logs.getFirst().isOffline = true;
+
+            // When
+            List<String> documents = history.catchUp();
+
+            // Then
+            assertThat(documents).hasSize(3).allMatch(document -> document.startsWith("1:"));
+            assertThat(history.indexer.progress(history.nowMs).problem())
+                    .contains("Cannot read t-0: it has no leader.");
+            assertThat(history.settle()).hasSize(6);
+            assertThat(history.indexer.progress(history.nowMs)).isEqualTo(TopicIndexer.Progress.NONE);
+        }
+    }
+
+    @Test
+    void partitionsTakeTurns() throws IOException {
+        try (History history = new History(1, directory, false)) {
+            // Given
+            history.topic.logs.add(new Log());
+            for (int i = 0; i < 20; i++) history.topic.append(history.topic.logs.getLast(), 1, history.random);
+            history.topic.append(history.topic.logs.getFirst(), 1, history.random);
+
+            // When
+            history.indexer.poll(history.context());
+            history.indexer.advance(history.context());
+            history.indexer.advance(history.context());
+
+            // Then
+            assertThat(history.documents()).anyMatch(document -> document.startsWith("0:0="));
+            assertThat(history.indexer.progress(0).lagOffsets()).isBetween(17L, 19L);
+        }
+    }
+
+    private static final class History implements AutoCloseable {
+        final SimulatedTopic topic = new SimulatedTopic();
+        final Set<Log> truncated = new LinkedHashSet<>();
+        final Random random;
+        final Path path;
+        final IndexSpec spec;
+        IndexStore store;
+        TopicIndexer indexer;
+        long nowMs;
+
+        History(int seed, Path path, boolean isCompacted) throws IOException {
+            this.path = path;
+            random = new Random(seed * 0x9E3779B97F4A7C15L);
+            topic.logs.add(new Log());
+            spec = new IndexSpec("t", topic.id, isCompacted, "standard", List.of(), Optional.empty());
+            store = IndexStore.open(path, spec, "");
+            indexer = new TopicIndexer(store, new DocumentWriter(store));
+        }
+
+        IndexingContext context() {
+            return new IndexingContext(topic, Optional.empty(), 1 + random.nextInt(3), () -> nowMs);
+        }
+
+        void step() throws IOException {
+            Log log = topic.logs.get(random.nextInt(topic.logs.size()));
+            nowMs += random.nextInt(300);
+            int choice = random.nextInt(100);
+            if (choice < 35) topic.append(log, 1 + random.nextInt(4), random);
+            else if (choice < 50) indexer.poll(context());
+            else if (choice < 75) indexer.advance(context());
+            else if (choice < 78) indexer.commit();
+            else if (choice < 80) crash();
+            else if (choice < 83) log.epoch++;
+            else if (choice < 86) log.isOffline = !log.isOffline;
+            else if (choice < 88) log.deleteSome(random);
+            else if (choice < 89 && topic.logs.size() < 3) topic.logs.add(new Log());
+            else if (choice < 92) truncate(log);
+            else if (spec.isCompacted()) log.compact();
+        }
+
+        void truncate(Log log) {
+            log.truncate(random);
+            truncated.add(log);
+        }
+
+        void crash() throws IOException {
+            store.close();
+            store = IndexStore.open(path, spec, "");
+            indexer = new TopicIndexer(store, new DocumentWriter(store));
+        }
+
+        List<String> settle() throws IOException {
+            topic.logs.forEach(log -> log.isOffline = false);
+            List<String> documents = catchUp();
+            if (truncated.isEmpty()) return documents;
+            // A log that has grown back to exactly its old end is noticed with its next record.
+            truncated.forEach(log -> topic.append(log, 1, random));
+            truncated.clear();
+            return catchUp();
+        }
+
+        List<String> catchUp() throws IOException {
+            for (int round = 0; round < 4; round++) {
+                nowMs += 2_000;
+                indexer.poll(context());
+                int steps = 0;
+                while (indexer.advance(context()).isPresent())
+                    assertThat(++steps).isLessThan(1_000);
+            }
+            return documents();
+        }
+
+        List<String> documents() throws IOException {
+            store.refresh();
+            DirectoryReader reader = store.acquire();
+            try {
+                return IndexContents.of(reader);
+            } finally {
+                reader.decRef();
+            }
+        }
+
+        List<String> expected() {
+            Map<String, String> documents = new HashMap<>();
+            for (int partition = 0; partition < topic.logs.size(); partition++) {
+                for (Entry entry : topic.logs.get(partition).entries()) {
+                    String identity = partition + ":" + (spec.isCompacted() ? entry.key() : entry.offset());
+                    if (spec.isCompacted() && entry.id() < 0) documents.remove(identity);
+                    else documents.put(identity, partition + ":" + entry.offset() + "=" + entry.id());
+                }
+            }
+            return documents.values().stream().sorted().toList();
+        }
+
+        @Override
+        public void close() {
+            store.close();
+        }
+    }
+}
