@@ -112,7 +112,7 @@ final class RouteTable {
         return List.of();
     }
 
-    private static List<Match> match(List<Route> candidates, String path, Request request) {
+    static List<Match> match(List<Route> candidates, String path, Request request) {
         List<Match> matches = new ArrayList<>();
         for (Route route : candidates)
             route.path()

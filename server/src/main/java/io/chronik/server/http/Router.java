@@ -1,6 +1,7 @@
 package io.chronik.server.http;
 
 import io.chronik.admin.Failure;
+import io.chronik.base.Lazy;
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.http.RouteTable.Match;
 import io.chronik.server.http.auth.AnonymousAccess;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +49,7 @@ public final class Router implements HttpApi {
             ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
 
     private volatile @Nullable Mount mount;
+    private volatile @Nullable Lazy<Fallback> fallback;
 
     /// `notReadyReason` tells why the node serves no Kafka clients at the moment.
     public Router(int nodeId, Supplier<Optional<String>> notReadyReason) {
@@ -74,13 +77,25 @@ public final class Router implements HttpApi {
         mount = api;
     }
 
+    /// Offers `api` the requests that neither a route nor the mounted API takes. The first such request builds it.
+    ///
+    /// @throws IllegalStateException if there is a fallback already
+    public void fallBackTo(Supplier<Fallback> api) {
+        if (fallback != null) throw new IllegalStateException("there can be only one fallback");
+        fallback = new Lazy<>(api);
+    }
+
     public Optional<Mount> mounted() {
         return Optional.ofNullable(mount);
     }
 
     /// All routes, including those that were not built yet.
     public List<Route> routes() {
-        return table.all();
+        Lazy<Fallback> last = fallback;
+        return last == null
+                ? table.all()
+                : Stream.concat(table.all().stream(), last.get().routes().stream())
+                        .toList();
     }
 
     /// Must be called before a [AccessLevel#MONITORING] route can reveal anything about the cluster.
@@ -123,7 +138,22 @@ public final class Router implements HttpApi {
                 && (api.owns(request.path())
                         || (matches.isEmpty() && api.isMeantFor().test(request))))
             return api.onHttpPort().get().respond(request, isSafeHost);
-        if (matches.isEmpty()) return request.path().equals("/") ? index(request) : notFound(request);
+        if (!matches.isEmpty()) return respond(request, isSafeHost, matches);
+        return request.path().equals("/") ? index(request) : fallBack(request, isSafeHost);
+    }
+
+    private Response fallBack(Request request, boolean isSafeHost) {
+        Lazy<Fallback> last = fallback;
+        if (last == null) return notFound(request);
+        List<Match> matches = RouteTable.match(last.get().routes(), request.path(), request);
+        Optional<Response> rejection =
+                matches.stream().anyMatch(each -> each.route().hasMethodOf(request))
+                        ? Optional.empty()
+                        : last.get().rejection().apply(request);
+        return rejection.orElseGet(() -> matches.isEmpty() ? notFound(request) : respond(request, isSafeHost, matches));
+    }
+
+    private Response respond(Request request, boolean isSafeHost, List<Match> matches) {
         Match match = matches.stream()
                 .filter(each -> each.route().hasMethodOf(request))
                 .findFirst()

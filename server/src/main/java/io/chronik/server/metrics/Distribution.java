@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts values in buckets with fixed bounds. Thread-safe without locks, so a reader may see slightly uneven counts.
-final class Distribution {
+public final class Distribution {
     /// Inclusive upper bounds, rising; values above the last are counted too.
     private final long[] bounds;
 
@@ -18,14 +18,14 @@ final class Distribution {
     }
 
     /// `count` bounds from `first`, each `factor` times the one before.
-    static Distribution exponential(long first, double factor, int count) {
+    public static Distribution exponential(long first, double factor, int count) {
         long[] bounds = new long[count];
         double bound = first;
         for (int i = 0; i < count; i++, bound *= factor) bounds[i] = Math.round(bound);
         return new Distribution(bounds);
     }
 
-    void observe(long value) {
+    public void observe(long value) {
         int at = Arrays.binarySearch(bounds, value);
         counts[at >= 0 ? at : -at - 1].increment();
         sum.add(value);

@@ -118,7 +118,7 @@ public final class MetricFamilies {
     }
 
     /// Declares a histogram and adds its only series. The values of the distribution are divided by `perUnit`.
-    void histogram(String name, String help, Distribution values, double perUnit) {
+    public void histogram(String name, String help, Distribution values, double perUnit) {
         long[] bounds = values.bounds();
         double[] units = new double[bounds.length + 1];
         for (int i = 0; i < bounds.length; i++) units[i] = bounds[i] / perUnit;

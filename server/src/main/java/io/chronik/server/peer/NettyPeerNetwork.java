@@ -39,7 +39,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
             EnumSet.of(Purpose.CLIENT_WRITES, Purpose.CLIENT_READS, Purpose.CLIENT_GROUPS);
 
     private sealed interface Key {
-        record Node(int nodeId, Purpose purpose) implements Key {}
+        record Node(int nodeId, Purpose purpose, int slot) implements Key {}
 
         record Address(HostPort address, Purpose purpose) implements Key {}
     }
@@ -82,7 +82,12 @@ public final class NettyPeerNetwork implements PeerNetwork {
 
     @Override
     public PeerConnection to(int nodeId, Purpose purpose) {
-        return link(new Key.Node(nodeId, purpose), purpose, () -> addresses.internalAddress(nodeId), nodeId);
+        return to(nodeId, purpose, 0);
+    }
+
+    @Override
+    public PeerConnection to(int nodeId, Purpose purpose, int slot) {
+        return link(new Key.Node(nodeId, purpose, slot), purpose, () -> addresses.internalAddress(nodeId), nodeId);
     }
 
     @Override
@@ -112,7 +117,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
     /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records
     /// should wait for.
     private synchronized EventLoops loopsFor(Purpose purpose) {
-        if (purpose != Purpose.CONTROLLER || closed) return OF_DATA.contains(purpose) ? dataLoops : loops;
+        if ((purpose != Purpose.CONTROLLER && purpose != Purpose.SEARCH) || closed)
+            return OF_DATA.contains(purpose) ? dataLoops : loops;
         if (controllerLoop == null) controllerLoop = EventLoops.start(1);
         return controllerLoop;
     }

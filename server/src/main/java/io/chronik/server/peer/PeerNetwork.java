@@ -59,12 +59,22 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_LIST,
         /// Asks whether a leader is alive, before a Metadata response names it.
         LEADER_CHECKS,
+        /// Asks which search indexes a node has.
+        SEARCH_STATUS,
+        /// Forwards a search to a node that has the index.
+        SEARCH,
         PROBE
     }
 
     /// The connection to node `nodeId`; the same arguments return the same object. It opens on first use, and
     /// reopens after a backoff if it has closed. The node's address is looked up each time it opens.
     PeerConnection to(int nodeId, Purpose purpose);
+
+    /// One of several connections for one purpose. Responses arrive in request order, so requests that must not wait
+    /// for each other need different slots. Connections stay open: reuse the lowest free slot.
+    default PeerConnection to(int nodeId, Purpose purpose, int slot) {
+        return to(nodeId, purpose);
+    }
 
     /// The same for a node whose id is not known yet.
     PeerConnection to(HostPort address, Purpose purpose);

@@ -9,6 +9,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveSetting;
+import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
@@ -209,6 +210,7 @@ public final class CreateTopics {
         TrashSettings.checkSupported(image, configs.keySet());
         InternalTopics.checkConfigs(topic.name(), configs);
         SchemaValidationCheck.check(image, Map.of(), configs);
+        SearchConfig.check(topic.name(), configs);
         new TieringCheck(image, settings, catalog).checkTopic(topic.name(), Uuid.ZERO_UUID, Map.of(), configs);
         return configs;
     }

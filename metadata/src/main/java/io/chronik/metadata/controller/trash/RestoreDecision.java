@@ -9,6 +9,7 @@ import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
@@ -136,6 +137,7 @@ public final class RestoreDecision {
         SortedMap<String, String> configs = new TreeMap<>(topic.configs());
         configs.putAll(request.configs());
         SchemaValidationCheck.check(image, topic.configs(), configs);
+        SearchConfig.check(request.name(), configs);
         new TieringCheck(image, settings, catalog).checkTopic(request.name(), topic.id(), topic.configs(), configs);
         return configs;
     }

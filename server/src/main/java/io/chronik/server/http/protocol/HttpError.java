@@ -1,5 +1,6 @@
 package io.chronik.server.http.protocol;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,11 @@ public final class HttpError extends RuntimeException {
 
     public Optional<Object> detail(String name) {
         return Optional.ofNullable(details.get(name));
+    }
+
+    /// For a format of another API, which passes these on.
+    public Map<String, Object> details() {
+        return Collections.unmodifiableMap(details);
     }
 
     public Response toJson() {

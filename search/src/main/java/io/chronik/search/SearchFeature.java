@@ -1,0 +1,93 @@
+package io.chronik.search;
+
+import io.chronik.admin.search.SearchRequest;
+import io.chronik.base.Lazy;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.config.SearchConfig;
+import io.chronik.search.http.SearchRoutes;
+import io.chronik.search.node.NodeSearch;
+import io.chronik.search.node.PeerRequest;
+import io.chronik.search.node.SearchMetrics;
+import io.chronik.search.node.SearchService;
+import io.chronik.search.node.SearchSettings;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.protocol.HttpError;
+import java.nio.file.Files;
+import java.util.List;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+
+/// Adds search to a node. Everything else is loaded by the first topic with an index, or the first request.
+public final class SearchFeature implements Feature {
+    private final Lazy<NodeSearch> search = new Lazy<>(() -> new NodeSearch(cluster()));
+    private volatile @Nullable ClusterContext cluster;
+
+    @Override
+    public String name() {
+        return "search";
+    }
+
+    @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        if (settings.isSet(SearchSettings.EMBEDDING_URL)) SearchSettings.check(settings, problems);
+    }
+
+    @Override
+    public void configure(NodeContext node) {
+        Lazy<SearchRoutes> routes =
+                new Lazy<>(() -> new SearchRoutes(search, node.router().buffers()));
+        node.router()
+                .addLazily(
+                        List.of("/v1/search", "/_search", "/_count", "/_mapping", "/_cat", "/_vector"),
+                        () -> routes.get().reserved());
+        node.router().fallBackTo(() -> routes.get().fallback());
+        node.metrics().register(families -> SearchMetrics.collect(families, search.ifBuilt()));
+        node.health().add(() -> search.ifBuilt().map(built -> built.findings()).orElse(List.of()));
+    }
+
+    @Override
+    public void install(ClusterContext context) {
+        cluster = context;
+        context.node().lifecycle().onStop(search);
+        Extensions.serve(context, SearchRequest.TAG, () -> new SearchService(search.get()));
+        context.apis()
+                .addInterBrokerExtension(
+                        PeerRequest.TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> search.get().onPeerRequest(request))));
+    }
+
+    @Override
+    public void start(ServingContext serving) {
+        // Registered again, so that indexing ends before the replicas close.
+        serving.node().lifecycle().onStop(search);
+        if (Files.exists(serving.config().storage().directory().resolve(SearchSettings.DIRECTORY)))
+            search.get().onMetadataChanged();
+        serving.cluster().metadata().addListener(this::onImage);
+    }
+
+    private void onImage(ImageDelta delta) {
+        if (delta.configs().isEmpty()
+                && delta.nodes().isEmpty()
+                && delta.topics().isEmpty()) return;
+        if (search.ifBuilt().isPresent() || enablesSearch(delta)) search.get().onMetadataChanged();
+    }
+
+    private static boolean enablesSearch(ImageDelta delta) {
+        for (ConfigResource resource : delta.configs()) {
+            if (delta.after().configOf(resource).containsKey(SearchConfig.ENABLE)) return true;
+        }
+        return false;
+    }
+
+    private ClusterContext cluster() {
+        ClusterContext installed = cluster;
+        if (installed == null) throw new HttpError(503, "this node is still starting");
+        return installed;
+    }
+}

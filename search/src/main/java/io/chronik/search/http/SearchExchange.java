@@ -1,0 +1,74 @@
+package io.chronik.search.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.admin.search.SearchResponse;
+import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.node.JsonTrees;
+import io.chronik.search.node.NodeSearch;
+import io.chronik.search.node.TopicSelector;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.protocol.Response;
+import java.util.List;
+import java.util.Map;
+
+/// One HTTP request about search. Used by one thread.
+record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
+    static final Parameter TOPICS = Parameter.text("topics", "Topic names or patterns with *, separated by commas.");
+    static final Parameter TOPIC = Parameter.text("topic", "The name of the topic.");
+
+    Caller caller() {
+        return Caller.ofHttp(call.principal(), call.request().client().address());
+    }
+
+    /// The router has checked that it is UTF-8.
+    String body() {
+        String text = UTF_8.decode(call.request().body().duplicate()).toString();
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /// Those of the path, or all.
+    TopicSelector topics() {
+        return new TopicSelector(
+                call.parameters().find(TOPICS.name()).map(UrlParameters::list).orElse(List.of("*")),
+                parameters.isSet(UrlParameters.IGNORE_UNAVAILABLE));
+    }
+
+    /// For a route that takes exactly one topic.
+    String topic() {
+        String topic = call.parameters().text(TOPIC.name());
+        if (topic.contains("*") || topic.contains(",") || topic.equals("_all"))
+            throw SearchRefused.invalid("This route takes the name of one topic, not a list or a pattern.");
+        return topic;
+    }
+
+    /// For a route that reshapes the result.
+    ///
+    /// @throws SearchRefused if the search fails
+    ObjectNode search(TopicSelector topics, ObjectNode body) {
+        SearchResponse.Reply reply = node.search(caller(), topics, body.toString());
+        ObjectNode result = JsonTrees.response(reply.json());
+        if (reply.status() == 200) return result;
+        throw new SearchRefused(
+                reply.status(),
+                result.at("/error/type").asText(),
+                result.at("/error/reason").asText());
+    }
+
+    Response respond(SearchResponse.Reply reply) {
+        return respond(reply.status(), reply.json());
+    }
+
+    /// Not compressed: whoever can write some records could otherwise guess others from the length of the response.
+    Response respond(int status, String json) {
+        boolean isPretty = parameters.isSet(UrlParameters.PRETTY);
+        return new Response(status, Response.JSON, false, Map.of(), out -> {
+            if (isPretty) PrettyJson.write(json, out);
+            else out.write(json.getBytes(UTF_8));
+            out.write('\n');
+        });
+    }
+}

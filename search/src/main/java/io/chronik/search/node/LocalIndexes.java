@@ -1,0 +1,187 @@
+package io.chronik.search.node;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.search.IndexStatus;
+import io.chronik.search.protocol.IndexSpec;
+import io.chronik.search.protocol.SearchCall;
+import io.chronik.server.child.ClusterAccess;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.impersonation.Impersonation;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps this node's copies in step with the metadata. Its thread exists only while the node has an index.
+/// Thread-safe.
+final class LocalIndexes implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalIndexes.class);
+
+    private static final long POLL_MS = 1_000;
+    private static final long STARTING_POLL_MS = 50;
+    private static final long MIN_BACKOFF_MS = 200;
+    private static final long MAX_BACKOFF_MS = 30_000;
+
+    /// A child that ran this long before it ended is restarted without backoff.
+    private static final long STABLE_MS = 60_000;
+
+    /// The children of this many failures in a row are still worth waiting for.
+    private static final int HEALTHY_RESTARTS = 3;
+
+    private final ClusterContext cluster;
+    private final SearchSettings settings;
+    private final IndexedTopics topics;
+    private final SearchPeers peers;
+    private final SearchProcess process;
+    private final Semaphore wakeups = new Semaphore(0);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile CopyStates states;
+    private volatile int failures;
+    private volatile String lastFailure = "";
+    private volatile long lastFailureMs;
+
+    /// Guarded by this object's monitor.
+    private boolean isRunning;
+
+    LocalIndexes(ClusterContext cluster, SearchSettings settings, IndexedTopics topics, SearchPeers peers) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.topics = topics;
+        this.peers = peers;
+        process = new SearchProcess(settings, wakeups::release);
+        states = CopyStates.none(cluster.nodeId());
+    }
+
+    static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /// Does not block.
+    synchronized void onMetadataChanged() {
+        wakeups.release();
+        if (isRunning || isClosed()) return;
+        isRunning = true;
+        Thread.ofVirtual().name("chronik-search-indexes").start(this::run);
+    }
+
+    private void run() {
+        try {
+            while (!isClosed()) {
+                wakeups.drainPermits();
+                if (!step() && retire()) return;
+                long pauseMs = states.hasStarting(nowMs()) ? STARTING_POLL_MS : POLL_MS;
+                var _ = wakeups.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized boolean retire() {
+        isRunning = wakeups.availablePermits() > 0;
+        return !isRunning;
+    }
+
+    /// Returns false if the node has no index.
+    private boolean step() throws InterruptedException {
+        try {
+            List<IndexSpec> specs = topics.current().values().stream()
+                    .filter(this::isKept)
+                    .map(IndexedTopics.Placed::spec)
+                    .toList();
+            if (!specs.isEmpty()) {
+                assign(specs);
+                return true;
+            }
+            states = CopyStates.none(cluster.nodeId());
+            failures = 0;
+            process.remove();
+            return false;
+        } catch (IOException | RuntimeException e) {
+            LOG.atError().setCause(e).log("cannot update the search indexes; will retry");
+            var _ = closed.await(MAX_BACKOFF_MS, TimeUnit.MILLISECONDS);
+            return true;
+        }
+    }
+
+    /// A copy that has lost its place is kept until the live nodes that took over are ready.
+    private boolean isKept(IndexedTopics.Placed topic) {
+        if (topic.holders().contains(cluster.nodeId())) return true;
+        if (states.copy(topic.spec(), nowMs()).filter(IndexCopy::canServe).isEmpty()) return false;
+        List<Uuid> id = List.of(topic.spec().topicId());
+        return !topic.holders().stream()
+                .filter(peers::isLive)
+                .allMatch(node -> peers.copies(node, id).join().stream().anyMatch(IndexCopy::isReady));
+    }
+
+    private void assign(List<IndexSpec> specs) throws InterruptedException {
+        var assignment = new SearchCall.Assign(
+                ClusterAccess.of(cluster.client(), Impersonation.OF_NODE),
+                settings.indexing(cluster.metadata().image()),
+                specs);
+        try {
+            List<IndexStatus> statuses = process.assign(assignment);
+            states = states.onReport(specs, statuses, nowMs());
+            if (nowMs() - lastFailureMs > STABLE_MS + MAX_BACKOFF_MS) failures = 0;
+        } catch (Failure e) {
+            if (!isClosed()) backOff(specs, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void backOff(List<IndexSpec> specs, String reason) throws InterruptedException {
+        int earlier = failures;
+        long backoffMs = Math.min(MIN_BACKOFF_MS << Math.min(earlier, 10), MAX_BACKOFF_MS);
+        lastFailure = reason;
+        lastFailureMs = nowMs();
+        failures = earlier + 1;
+        states = states.onFailure(specs, reason, nowMs());
+        LOG.atWarn()
+                .addKeyValue("reason", reason)
+                .addKeyValue("backoffMs", backoffMs)
+                .log("restarting the search process");
+        var _ = closed.await(backoffMs, TimeUnit.MILLISECONDS);
+        wakeups.release();
+    }
+
+    /// Empty if the node neither has a copy nor is about to get one.
+    Optional<IndexCopy> copy(IndexedTopics.Placed topic) {
+        Optional<IndexCopy> known = states.copy(topic.spec(), nowMs());
+        if (!topic.holders().contains(cluster.nodeId())) return known;
+        IndexCopy copy = known.orElseGet(() -> IndexCopy.starting(topic.spec().topic(), cluster.nodeId()));
+        boolean isRestarting =
+                copy.status().state() == IndexStatus.State.UNAVAILABLE && failures > 0 && failures <= HEALTHY_RESTARTS;
+        return Optional.of(isRestarting ? new IndexCopy(copy.status(), true) : copy);
+    }
+
+    List<IndexStatus> statuses() {
+        return states.entries().values().stream().map(CopyStates.Entry::status).toList();
+    }
+
+    List<String> findings() {
+        int count = failures;
+        return count > HEALTHY_RESTARTS
+                ? List.of("The search process was restarted " + count + " times in a row. The last time, " + lastFailure
+                        + ".")
+                : states.findings(nowMs());
+    }
+
+    SearchProcess process() {
+        return process;
+    }
+
+    private boolean isClosed() {
+        return closed.getCount() == 0;
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        wakeups.release();
+        process.close();
+    }
+}

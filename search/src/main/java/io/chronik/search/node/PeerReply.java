@@ -1,0 +1,21 @@
+package io.chronik.search.node;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.search.SearchResponse;
+import java.util.List;
+
+/// The response to a [PeerRequest].
+sealed interface PeerReply {
+    Extension<PeerRequest, PeerReply> EXTENSION =
+            new Extension<>(PeerRequest.TAG, "search", PeerRequest.class, PeerReply.class);
+
+    record Copies(List<IndexCopy> copies) implements PeerReply {}
+
+    /// For the client, also if it is an error.
+    record Executed(SearchResponse.Reply reply) implements PeerReply {}
+
+    /// The node could not run the search, but another one may.
+    ///
+    /// @param reason a clause
+    record Failed(String reason) implements PeerReply {}
+}

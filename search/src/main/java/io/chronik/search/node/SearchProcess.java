@@ -1,0 +1,139 @@
+package io.chronik.search.node;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.search.IndexStatus;
+import io.chronik.admin.search.SearchResponse;
+import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.protocol.SearchCall;
+import io.chronik.server.child.ChildEnded;
+import io.chronik.server.child.ChildLaunch;
+import io.chronik.server.child.ChildProcess;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// The child process with this node's indexes. It is started by the first assignment, and again after it has ended.
+/// [#assign] and [#remove] are for one thread; the other methods are thread-safe.
+final class SearchProcess implements AutoCloseable {
+    /// A child that does not respond to an assignment for this long is killed.
+    private static final long ASSIGN_TIMEOUT_MS = 60_000;
+
+    /// Longer than the child lets a search run.
+    static final long SEARCH_TIMEOUT_MS = 65_000;
+
+    private final SearchSettings settings;
+    private final Runnable onEnded;
+    private final AtomicLong starts = new AtomicLong();
+    private volatile @Nullable ChildProcess<SearchCall, SearchResponse> child;
+    private boolean isClosed;
+
+    /// @param onEnded must not block
+    SearchProcess(SearchSettings settings, Runnable onEnded) {
+        this.settings = settings;
+        this.onEnded = onEnded;
+    }
+
+    /// @throws Failure if the child has ended. The next call starts another one.
+    List<IndexStatus> assign(SearchCall.Assign assignment) {
+        try {
+            SearchResponse response = running().send(assignment).get(ASSIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            return ((SearchResponse.Indexes) response).indexes();
+        } catch (ExecutionException e) {
+            throw failed(reasonOf(e));
+        } catch (java.util.concurrent.TimeoutException _) {
+            throw failed("it stopped responding");
+        } catch (ChildEnded | IOException e) {
+            throw failed(String.valueOf(e.getMessage()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw failed("the node is shutting down");
+        }
+    }
+
+    private synchronized ChildProcess<SearchCall, SearchResponse> running() throws IOException {
+        if (isClosed) throw new IOException("the node is shutting down");
+        var current = child;
+        if (current != null) return current;
+        ChildLaunch launch = settings.launch();
+        // A child that was killed leaves its temporary files behind.
+        Utils.delete(launch.directory().toFile());
+        current = ChildProcess.start(launch, SearchCall.PROTOCOL);
+        child = current;
+        starts.incrementAndGet();
+        var _ = current.ended().thenRun(onEnded);
+        return current;
+    }
+
+    private Failure failed(String reason) {
+        var current = child;
+        if (current != null) current.kill(reason);
+        stop();
+        return new Failure("the search process has ended: " + reason
+                + (reason.equals(ChildProcess.OUT_OF_HEAP) ? "; raise " + SearchSettings.HEAP : ""));
+    }
+
+    /// Runs a search, or asks for mappings.
+    PeerReply call(SearchCall call) {
+        var current = child;
+        if (current == null) return new PeerReply.Failed("the search process is not running");
+        try {
+            return new PeerReply.Executed(
+                    (SearchResponse.Reply) current.send(call).get(SEARCH_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+        } catch (ExecutionException e) {
+            String reason = reasonOf(e);
+            // A search that exhausts one node's heap must not do so on all nodes.
+            if (reason.equals(ChildProcess.OUT_OF_HEAP))
+                throw new SearchRefused(
+                        429,
+                        "circuit_breaking_exception",
+                        "The search process ran out of Java heap. Ask for fewer hits or buckets, or raise "
+                                + SearchSettings.HEAP + ".");
+            if (e.getCause() instanceof ChildEnded)
+                return new PeerReply.Failed("the search process has ended: " + reason);
+            throw new SearchRefused(500, "search_phase_execution_exception", "The search failed: " + reason);
+        } catch (java.util.concurrent.TimeoutException _) {
+            throw SearchErrors.unavailable("The search process did not respond in time.");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new PeerReply.Failed("the node is shutting down");
+        }
+    }
+
+    private static String reasonOf(ExecutionException failure) {
+        return String.valueOf(requireNonNullElse(failure.getCause(), failure).getMessage());
+    }
+
+    /// Ends the child, and deletes all indexes.
+    void remove() throws IOException {
+        stop();
+        Utils.delete(settings.directory().toFile());
+    }
+
+    private void stop() {
+        var current = child;
+        if (current != null) current.close();
+        child = null;
+    }
+
+    long startCount() {
+        return starts.get();
+    }
+
+    OptionalLong residentBytes() {
+        var current = child;
+        return current == null ? OptionalLong.empty() : current.residentBytes();
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        stop();
+    }
+}

@@ -1,0 +1,45 @@
+package io.chronik.search.node;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.search.SearchRequest;
+import io.chronik.admin.search.SearchResponse;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.extension.Sender;
+import io.chronik.server.extension.SenderService;
+import java.util.List;
+
+/// Serves the search requests of the CLI.
+public final class SearchService implements SenderService<SearchRequest, SearchResponse> {
+    private final NodeSearch search;
+
+    public SearchService(NodeSearch search) {
+        this.search = search;
+    }
+
+    @Override
+    public Extension<SearchRequest, SearchResponse> extension() {
+        return SearchRequest.EXTENSION;
+    }
+
+    /// [NodeSearch] authorizes and audits each request.
+    @Override
+    public void authorize(SearchRequest request, ClientPermissions permissions) {}
+
+    @Override
+    public List<AdminChange> changes(SearchRequest request, short errorCode) {
+        return List.of();
+    }
+
+    @Override
+    public SearchResponse handle(SearchRequest request, Sender sender) {
+        Caller caller = sender.caller().withApi("Search");
+        return switch (request) {
+            case SearchRequest.Search(List<String> topics, String body) ->
+                search.search(caller, TopicSelector.of(topics), body);
+            case SearchRequest.Mapping(List<String> topics) -> search.mapping(caller, TopicSelector.of(topics));
+            case SearchRequest.Status() -> new SearchResponse.Indexes(search.indexes(caller, List.of("*")));
+        };
+    }
+}
