@@ -1,0 +1,264 @@
+package io.chronik.sql.copies.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.objectstore.MemoryStore;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.sql.copies.disk.TopicFiles;
+import io.chronik.sql.copies.plan.CopyFile;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.query.CopiesRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Three nodes copy one partition, whose history is random, to their disks and to one bucket.
+class TopicCopierTest {
+    private static final SourceTopic TOPIC = new SourceTopic("orders", new Uuid(7, 7), 1, false, true);
+    private static final List<OffsetRange> ALL = List.of(new OffsetRange(0, 0, Long.MAX_VALUE));
+    private static final String PREFIX = "parquet/orders/kafka_partition=0/";
+    private static final long SETTLE_MS = 100;
+
+    @TempDir
+    Path directory;
+
+    private final MemoryStore store = new MemoryStore();
+    private final TopicCopier[] nodes = new TopicCopier[3];
+    private final CopyContext.Counters counters = new CopyContext.Counters();
+    private Random random = new Random(0);
+    private ModelLog log = new ModelLog(random);
+    private long nowMs;
+
+    static LongStream seeds() {
+        return LongStream.range(0, 25L * Integer.getInteger("copies.scale", 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void copiesHaveExactlyTheRecordsOfTheLogWhateverHappensToIt(long seed) throws IOException {
+        random = new Random(seed);
+        log = new ModelLog(random);
+        startAll();
+        log.duringWrite = () -> {
+            if (random.nextInt(8) == 0) changeLog();
+        };
+        for (int step = 0; step < 80; step++) {
+            int node = random.nextInt(nodes.length);
+            nowMs += random.nextInt(400);
+            switch (random.nextInt(20)) {
+                case 0 -> start(node);
+                case 1 -> damage(node);
+                case 2 -> store.failAfterEffect(StoreFailure.Kind.TIMEOUT, _ -> random.nextInt(4) == 0);
+                case 3 -> store.heal();
+                case 4, 5, 6, 7, 8, 9, 10, 11 -> changeLog();
+                default -> round(node);
+            }
+            assertReadableFilesAreExact(node);
+            assertThat(offsetsInBucket()).isSorted().doesNotHaveDuplicates();
+        }
+
+        log.duringWrite = () -> {};
+        store.heal();
+        catchUp();
+        List<String> expected = log.read(0, Long.MAX_VALUE);
+        for (int node = 0; node < nodes.length; node++)
+            assertThat(linesOnDisk(node)).isEqualTo(expected);
+        assertThat(linesInBucket()).isEqualTo(expected);
+    }
+
+    @Test
+    void smallFilesAreMergedOnDiskAndInTheBucket() throws IOException {
+        startAll();
+        for (int i = 0; i < 100; i++) {
+            log.append();
+            log.roll();
+            while (round(0)) nowMs++;
+        }
+
+        assertThat(nodes[0].find(ALL)).hasSizeLessThan(12);
+        assertThat(store.objects()).hasSameSizeAs(nodes[0].find(ALL));
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aNewLeaderKeepsTheObjectsOfTheOldOneAndDeletesALateUpload() throws IOException {
+        // Given
+        log = new ModelLog(new Random(1) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public int nextInt(int bound) {
+                return bound - 1;
+            }
+        });
+        startAll();
+        for (int i = 0; i < 3; i++) {
+            log.append();
+            log.roll();
+            while (round(0)) nowMs++;
+        }
+        Set<String> before = Set.copyOf(store.objects().keySet());
+
+        // When
+        log.append();
+        log.elect();
+        catchUp();
+        String first = store.objects().firstKey();
+        store.objects().put(first.replace("-v1-11-", "-v1-12-"), store.objects().get(first));
+        store.objects().put(PREFIX + "notes.txt", new byte[0]);
+        assertThat(offsetsInBucket()).containsSubsequence(0L, 0L);
+        catchUp();
+
+        // Then
+        assertThat(store.objects().keySet()).containsAll(before).contains(PREFIX + "notes.txt");
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aStoreThatFailsIsReportedAndDoesNotStopTheLocalCopies() throws IOException {
+        startAll();
+        log.append();
+        store.fail(StoreFailure.Kind.ACCESS_DENIED);
+        for (; nowMs < 10_000; nowMs += 1_000) round(0);
+
+        assertThat(nodes[0].problems(5_000))
+                .singleElement()
+                .asString()
+                .startsWith("Cannot upload the Parquet copies of orders-0: ");
+        assertThat(status(0).lagOffsets()).isZero();
+        assertThat(status(0).uploadLagOffsets()).isPositive();
+        assertThat(status(0).caughtUp()).isFalse();
+
+        store.heal();
+        catchUp();
+        assertThat(nodes[0].problems(0)).isEmpty();
+    }
+
+    private void changeLog() {
+        switch (random.nextInt(14)) {
+            case 0 -> log.truncate();
+            case 1 -> log.elect();
+            case 2 -> log.deleteRecords();
+            case 3, 4 -> log.compact();
+            case 5, 6 -> log.roll();
+            case 7, 8 -> log.beginOrCommit();
+            case 9 -> log.layout++;
+            default -> log.append();
+        }
+    }
+
+    private void damage(int node) throws IOException {
+        List<Path> files = filesOnDisk(node, "");
+        if (files.isEmpty()) return;
+        Path file = files.get(random.nextInt(files.size()));
+        byte[] bytes = Files.readAllBytes(file);
+        if (bytes.length == 0 || random.nextBoolean()) {
+            Files.delete(file);
+            return;
+        }
+        bytes[random.nextInt(bytes.length)] ^= 1;
+        Files.write(file, bytes);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(++nowMs));
+    }
+
+    private void assertReadableFilesAreExact(int node) throws IOException {
+        LeaderLog state = log.state();
+        for (CopiesRequest.Entry entry : nodes[node].find(ALL)) {
+            CopyFile file = entry.file();
+            assertThat(Files.readAllLines(TopicFiles.path(topicDirectory(node), 0, file)))
+                    .filteredOn(line -> offsetOf(line) >= state.startOffset() && offsetOf(line) < state.stableOffset())
+                    .isEqualTo(log.read(file.start(), file.end()));
+        }
+    }
+
+    private void catchUp() throws IOException {
+        for (int quiet = 0, rounds = 0; quiet < 2; rounds++) {
+            assertThat(rounds).as("rounds until all nodes have caught up").isLessThan(1_000);
+            nowMs += TimeUnit.HOURS.toMillis(1);
+            quiet++;
+            for (int node = 0; node < nodes.length; node++) {
+                if (round(node) || !status(node).caughtUp()) quiet = 0;
+            }
+        }
+    }
+
+    private CopyStatus status(int node) {
+        return nodes[node].status(Map.of(0, log.state()), 1);
+    }
+
+    private boolean round(int node) throws IOException {
+        return nodes[node].round(TOPIC, () -> true);
+    }
+
+    private void startAll() throws IOException {
+        for (int node = 0; node < nodes.length; node++) start(node);
+    }
+
+    private void start(int node) throws IOException {
+        Leadership leadership = new Leadership() {
+            @Override
+            public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
+                return Map.of(0, log.state());
+            }
+
+            @Override
+            public boolean isLocal(Uuid topicId, LeaderLog state) {
+                return log.leader == node && state.leaderEpoch() == log.state().leaderEpoch();
+            }
+        };
+        var context = new CopyContext(
+                leadership, log, Optional.of(() -> Optional.of(store)), () -> nowMs, SETTLE_MS, 25, counters);
+        nodes[node] = new TopicCopier(context, directory.resolve("node-" + node), TOPIC);
+    }
+
+    private Path topicDirectory(int node) {
+        return TopicFiles.directory(directory.resolve("node-" + node), TOPIC.id());
+    }
+
+    private List<Path> filesOnDisk(int node, String suffix) throws IOException {
+        Path partition = topicDirectory(node).resolve("0");
+        return Files.exists(partition)
+                ? TopicFiles.list(partition).stream()
+                        .filter(file -> file.toString().endsWith(suffix))
+                        .toList()
+                : List.of();
+    }
+
+    private List<String> linesOnDisk(int node) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path file : filesOnDisk(node, ".parquet")) lines.addAll(Files.readAllLines(file));
+        return lines;
+    }
+
+    private List<String> linesInBucket() {
+        return store.objects().values().stream()
+                .flatMap(bytes -> new String(bytes, UTF_8).lines())
+                .toList();
+    }
+
+    private List<Long> offsetsInBucket() {
+        return linesInBucket().stream().map(TopicCopierTest::offsetOf).toList();
+    }
+
+    private static long offsetOf(String line) {
+        return Long.parseLong(line.substring(0, line.indexOf(' ')));
+    }
+}
