@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -25,6 +26,12 @@ public final class EmbeddingClient implements AutoCloseable {
 
     private static final int MAX_DETAIL_CHARS = 300;
 
+    /// Fewer than a node's concurrent searches, so that an endpoint that hangs cannot occupy them all.
+    private static final int MAX_QUERIES = 4;
+
+    private static final long QUERY_WAIT_MS = 1_000;
+
+    private final Semaphore queries = new Semaphore(MAX_QUERIES, true);
     private final EmbeddingEndpoint endpoint;
     private final HttpClient http;
 
@@ -38,10 +45,26 @@ public final class EmbeddingClient implements AutoCloseable {
         return endpoint;
     }
 
-    /// Blocks for at most the endpoint's timeout.
+    /// Blocks for at most a second longer than the endpoint's timeout.
     ///
-    /// @throws EmbeddingFailed if the request fails
-    public float[] embed(String text) {
+    /// @throws EmbeddingFailed if the request fails, or too many are in progress
+    public float[] embedQuery(String text) {
+        try {
+            if (!queries.tryAcquire(QUERY_WAIT_MS, TimeUnit.MILLISECONDS))
+                throw new EmbeddingFailed(
+                        Kind.UNAVAILABLE,
+                        "The embedding endpoint is still busy with " + MAX_QUERIES + " other queries.");
+        } catch (InterruptedException _) {
+            throw cancelled();
+        }
+        try {
+            return embed(text);
+        } finally {
+            queries.release();
+        }
+    }
+
+    float[] embed(String text) {
         return embed(List.of(text)).getFirst();
     }
 
@@ -79,11 +102,15 @@ public final class EmbeddingClient implements AutoCloseable {
             throw new EmbeddingFailed(
                     Kind.UNCLEAR, "The request to the embedding endpoint failed: " + detail("" + e.getCause()));
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new EmbeddingFailed(Kind.UNAVAILABLE, "The request to the embedding endpoint was cancelled.");
+            throw cancelled();
         } finally {
             response.cancel(true);
         }
+    }
+
+    private static EmbeddingFailed cancelled() {
+        Thread.currentThread().interrupt();
+        return new EmbeddingFailed(Kind.UNAVAILABLE, "The request to the embedding endpoint was cancelled.");
     }
 
     private HttpRequest request(List<String> texts) {

@@ -91,7 +91,8 @@ final class IndexStore implements Closeable {
         return inOrder;
     }
 
-    /// @param bytes the heap for new documents; a merge of vectors may need as much again as `mergeBytes`
+    /// @param bytes the heap for new documents
+    /// @param mergeBytes the heap for a merge of vectors
     void limitMemory(long bytes, long mergeBytes, int dimensions) {
         writer.getConfig().setRAMBufferSizeMB(bytes / 1e6);
         if (dimensions == 0) return;

@@ -40,7 +40,7 @@ record LuceneView(
             throw SearchRefused.invalid(
                     String.valueOf(EmbeddingFailed.notConfigured().getMessage()));
         try {
-            return embeddings.get().embed(text);
+            return embeddings.get().embedQuery(text);
         } catch (EmbeddingFailed e) {
             throw new SearchRefused(502, "embedding_exception", "Cannot embed the query's text. " + e.getMessage());
         }

@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.apache.lucene.document.KnnFloatVectorField;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.VectorSimilarityFunction;
-import org.apache.lucene.search.KnnFloatVectorQuery;
 import org.apache.lucene.search.MatchNoDocsQuery;
 import org.apache.lucene.search.Query;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +54,7 @@ public record VectorField(String path, int dimensions, String similarity) {
         if (defect.isPresent())
             throw SearchRefused.invalid("The query vector for [" + path + "] is invalid: " + defect.get() + ".");
         if (dimensions == 0) return MatchNoDocsQuery.INSTANCE;
-        return new KnnFloatVectorQuery(
+        return new NearestQuery(
                 FieldKind.VECTOR.luceneName(path), scaled(vector), Math.max(candidates, MIN_CANDIDATES), filter);
     }
 

@@ -10,6 +10,7 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.search.IndexStatus;
 import io.chronik.search.embedding.LoopbackEndpoint;
 import io.chronik.search.mapping.FieldKind;
+import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.VectorField;
 import io.chronik.search.protocol.IndexSpec;
@@ -221,6 +222,33 @@ class IndexesTest {
             Query nearest = view.vectors().orElseThrow().nearest(new float[VectorField.MAX_DIMENSIONS], 3, null);
             assertThat(ranking(view.reader(), nearest)).containsExactly("0 1.0", "1 0.5", "2 0.2");
         }
+    }
+
+    @Test
+    void smallIndexFindsExactlyTheNearestLiveVectors() throws IOException {
+        // Given hundreds of equal vectors, and a segment without any vector
+        var vectors = new IndexSpec.Vectors("v", List.of(), Optional.empty(), "l2_norm");
+        specs = List.of(
+                new IndexSpec("t", topics.create("t", 1).id(), true, "standard", List.of(), Optional.of(vectors)));
+        for (int i = 0; i < 1_000; i++)
+            topics.append("t", 0, 1, "k" + i, "{\"v\":[" + (i % 100 == 0 ? i : -9) + ",0]}");
+        awaitReady("t", 1_000);
+        topics.append("t", 0, 1, "k300", "{}");
+
+        // Then
+        eventually(() -> {
+            try (IndexView view = indexes.open("t")) {
+                VectorField field = view.vectors().orElseThrow();
+                float[] target = {310, 0};
+                Query filter = FieldQueries.range(FieldKind.LONG, "_offset", 450, 650);
+                assertThat(ranking(view.reader(), field.nearest(target, 10, null)))
+                        .map(hit -> hit.substring(0, 3))
+                        .startsWith("400", "200", "500", "100", "600");
+                assertThat(ranking(view.reader(), field.nearest(target, 10, filter)))
+                        .map(hit -> hit.substring(0, 3))
+                        .startsWith("500", "600");
+            }
+        });
     }
 
     @Test
