@@ -1,15 +1,27 @@
 package io.chronik.search.query;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
+import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.search.SearchResponse;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.Element;
+import io.chronik.search.query.scope.EmptyIndex;
+import io.chronik.search.query.scope.SearchScope;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.lucene.search.IndexSearcher;
 
 /// Serves `_search` and `_mapping`. Thread-safe. A request that cannot be served gets an error in Elasticsearch's
 /// shape.
@@ -27,7 +39,40 @@ public final class Searches {
     /// @param log reads the hits in the caller's name, and stays open
     /// @param topics exact names
     public SearchResponse.Reply search(TopicSource log, List<String> topics, String body) {
-        return error(new SearchRefused(501, "unsupported_operation_exception", "No search at " + clock.instant()));
+        List<IndexView> views = new ArrayList<>();
+        try {
+            Element request = SearchRun.parse(body);
+            Deadline deadline = new Deadline(clock, request.find("timeout"));
+            List<SourceTopic> readable = new ArrayList<>();
+            for (String topic : new TreeSet<>(topics)) {
+                readable.add(log.find(topic).orElseThrow(() -> notFound(topic)));
+                views.add(indexes.open(topic));
+                // The topic was deleted and created again, and the index is that of the old one.
+                if (!views.getLast().topicId().equals(readable.getLast().id())) throw notFound(topic);
+            }
+            if (views.isEmpty()) views.add(new EmptyIndex());
+            try (SearchScope scope = new SearchScope(views, deadline)) {
+                return new SearchResponse.Reply(200, new SearchRun(scope, request).respond(log, readable));
+            }
+        } catch (SearchRefused e) {
+            return error(e);
+        } catch (IndexSearcher.TooManyClauses _) {
+            return error(new SearchRefused(
+                    400,
+                    "too_many_clauses",
+                    "The query has more than " + SearchScope.MAX_CLAUSES + " clauses. A word counts once for each field"
+                            + " that has it, so use fewer words or name the fields."));
+        } catch (Failure e) {
+            String reason = String.valueOf(e.getMessage());
+            return error(
+                    e.getCause() instanceof AuthorizationException
+                            ? new SearchRefused(403, "security_exception", reason)
+                            : new SearchRefused(503, "unavailable_shards_exception", reason));
+        } catch (IOException | UncheckedIOException e) {
+            return error(new SearchRefused(503, "unavailable_shards_exception", "Cannot read the index: " + e));
+        } finally {
+            views.forEach(IndexView::close);
+        }
     }
 
     public SearchResponse.Reply mapping(List<String> topics) {
@@ -40,6 +85,10 @@ public final class Searches {
             }
         }
         return new SearchResponse.Reply(200, Json.line(response));
+    }
+
+    private static SearchRefused notFound(String topic) {
+        return new SearchRefused(404, "index_not_found_exception", "no such index " + Element.quote(topic));
     }
 
     private static SearchResponse.Reply error(SearchRefused refusal) {

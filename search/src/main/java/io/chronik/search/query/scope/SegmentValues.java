@@ -1,0 +1,57 @@
+package io.chronik.search.query.scope;
+
+import io.chronik.search.mapping.FieldKind;
+import java.io.IOException;
+import java.util.Arrays;
+import org.apache.lucene.index.DocValues;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.SortedNumericDocValues;
+import org.apache.lucene.index.SortedSetDocValues;
+import org.jspecify.annotations.Nullable;
+
+/// The values of one field in one segment, as [ValueType] represents them. Documents are read in ascending order.
+public final class SegmentValues {
+    private final ValueType type;
+    private final SortedNumericDocValues numbers;
+    private final @Nullable SortedNumericDocValues integers;
+    private final SortedSetDocValues strings;
+    private long[] values = new long[4];
+
+    public SegmentValues(LeafReader segment, String path, ValueType type) throws IOException {
+        this.type = type;
+        String name = type.kinds().getFirst().luceneName(path);
+        boolean isKeyword = type == ValueType.KEYWORD;
+        strings = isKeyword ? DocValues.getSortedSet(segment, name) : DocValues.emptySortedSet();
+        numbers = isKeyword ? DocValues.emptySortedNumeric() : DocValues.getSortedNumeric(segment, name);
+        integers = type == ValueType.DOUBLE ? segment.getSortedNumericDocValues(FieldKind.LONG.luceneName(path)) : null;
+    }
+
+    /// Returns the number of the document's values.
+    public int read(int doc) throws IOException {
+        int count = 0;
+        if (type == ValueType.KEYWORD) {
+            if (!strings.advanceExact(doc)) return 0;
+            for (int left = strings.docValueCount(); left > 0; left--) set(count++, strings.nextOrd());
+            return count;
+        }
+        if (numbers.advanceExact(doc)) {
+            for (int left = numbers.docValueCount(); left > 0; left--) set(count++, numbers.nextValue());
+        }
+        if (integers != null && integers.advanceExact(doc)) {
+            for (int left = integers.docValueCount(); left > 0; left--)
+                set(count++, type.fromDocValue(FieldKind.LONG, integers.nextValue()));
+            if (count > 1) Arrays.sort(values, 0, count);
+        }
+        return count;
+    }
+
+    /// The values of the document that was read last, in ascending order.
+    public long get(int index) {
+        return values[index];
+    }
+
+    private void set(int index, long value) {
+        if (index == values.length) values = Arrays.copyOf(values, 2 * index);
+        values[index] = value;
+    }
+}
