@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class CopyChild implements ChildServer.Handler<CopyCall, WrittenFile> {
     private @Nullable ClusterAccess access;
     private @Nullable TopicSource source;
+    private @Nullable ParquetWriter writer;
 
     private CopyChild() {}
 
@@ -20,14 +21,12 @@ public final class CopyChild implements ChildServer.Handler<CopyCall, WrittenFil
 
     @Override
     public synchronized WrittenFile handle(CopyCall call) {
-        TopicSource current = source;
-        if (current == null || !call.access().equals(access)) {
-            if (current != null) current.close();
-            current = new ClusterSource(call.access().clientProperties());
-            source = current;
+        if (writer == null || !call.access().equals(access)) {
+            if (source != null) source.close();
             access = call.access();
+            source = new ClusterSource(access.clientProperties());
+            writer = new ParquetWriter(source, call.bytesPerSecond());
         }
-        return new ParquetWriter(current, call.bytesPerSecond())
-                .write(call.topic(), call.range(), call.maxBytes(), Path.of(call.path()));
+        return writer.write(call.topic(), call.range(), call.maxBytes(), Path.of(call.path()));
     }
 }

@@ -26,7 +26,8 @@ final class MeteredSource implements TopicSource {
     // Guarded by this object's monitor.
     private long resumeNs = System.nanoTime();
     private @Nullable OffsetRange unread;
-    private long leftBytes;
+    private long limitBytes;
+    private long readBytes;
 
     MeteredSource(TopicSource source, long bytesPerSecond) {
         this.source = source;
@@ -36,20 +37,27 @@ final class MeteredSource implements TopicSource {
     /// Until [#endLimit], `range` is read from its start on, and seems to have no records after about `maxBytes`.
     synchronized void limit(OffsetRange range, long maxBytes) {
         unread = range;
-        leftBytes = maxBytes;
+        limitBytes = maxBytes;
+        readBytes = 0;
     }
 
-    /// Returns the offset up to which the range was read.
-    synchronized long endLimit() {
-        long end = requireNonNull(unread).start();
+    /// How far the limited range has been read.
+    synchronized long endOffset() {
+        return requireNonNull(unread).start();
+    }
+
+    synchronized long limitedBytes() {
+        return readBytes;
+    }
+
+    synchronized void endLimit() {
         unread = null;
-        return end;
     }
 
     @Override
     public synchronized RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
         OffsetRange limited = unread;
-        if (limited != null && leftBytes <= 0)
+        if (limited != null && readBytes > 0 && readBytes >= limitBytes)
             return new RecordCursor(topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
         if (limited != null && (range.partition() != limited.partition() || range.start() != limited.start()))
             throw new IllegalStateException("a copy of " + limited + " must be read in order, but not at " + range);
@@ -59,7 +67,7 @@ final class MeteredSource implements TopicSource {
         resumeNs = beganNs + TimeUnit.SECONDS.toNanos(cursor.sizeBytes()) / bytesPerSecond;
         if (limited != null) {
             unread = limited.from(cursor.nextOffset());
-            leftBytes -= cursor.sizeBytes();
+            readBytes += cursor.sizeBytes();
         }
         return cursor;
     }

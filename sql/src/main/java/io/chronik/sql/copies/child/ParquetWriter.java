@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
-/// Writes one file, with a database of its own and one thread. The records pass through the same scan as those of a
-/// query, so the file has the values that a query would get.
+/// Writes files one at a time, each with a database of its own and one thread. The records pass through the same scan
+/// as those of a query, so a file has the values that a query would get.
 public final class ParquetWriter {
     /// Bounds the writer's memory, whatever the size of the records.
     private static final long ROW_GROUP_BYTES = 32 << 20;
@@ -60,13 +60,16 @@ public final class ParquetWriter {
                 source.limit(range, maxBytes);
                 try (Statement statement = connection.createStatement()) {
                     records = statement.executeLargeUpdate(sql);
+                    end = source.endOffset();
                 } catch (SQLException e) {
                     throw tables.failure().orElseGet(() -> failure(e));
+                } finally {
+                    source.endLimit();
                 }
-                end = source.endLimit();
             } while (tables.widenColumns());
             FileContents contents = new FileContents(columnsOf(table), table.counts());
-            return new WrittenFile(end, layout, records, Files.size(path), Checksums.crc32c(path), contents);
+            return new WrittenFile(
+                    end, layout, records, source.limitedBytes(), Files.size(path), Checksums.crc32c(path), contents);
         } catch (SQLException | IOException e) {
             throw failure(e);
         }

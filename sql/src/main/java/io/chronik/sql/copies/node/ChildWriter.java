@@ -27,11 +27,15 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     /// A file may take this long, plus the time that the throttle allows for a gibibyte.
     private static final long TIMEOUT_SECONDS = 900;
 
+    /// Otherwise a child that cannot run would be started for every partition in turn.
+    private static final long RESTART_PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final ClusterContext cluster;
     private final EngineProcesses processes;
     private final long bytesPerSecond;
     private @Nullable EngineProcess<CopyCall, WrittenFile> child;
     private long lastUsedNs;
+    private @Nullable String lastDeath;
 
     ChildWriter(ClusterContext cluster, EngineProcesses processes) {
         this.cluster = cluster;
@@ -44,6 +48,8 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
         requireRoom();
         if (!cluster.node().config().settings().flag("chronik.sql.enable"))
             throw new Failure("SQL is disabled on this node (chronik.sql.enable)");
+        if (lastDeath != null && System.nanoTime() - lastUsedNs < RESTART_PAUSE_NS) throw new Failure(lastDeath);
+        lastDeath = null;
         EngineProcess<CopyCall, WrittenFile> process = child;
         if (process == null || !process.isAlive() || process.isBloated()) {
             close();
@@ -56,10 +62,9 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
                     .get(TIMEOUT_SECONDS + (1L << 30) / bytesPerSecond, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Failure failure) throw failure;
-            throw new Failure(
-                    "the process that writes them has ended: "
-                            + requireNonNull(e.getCause()).getMessage(),
-                    e);
+            lastDeath = "the process that writes them has ended: "
+                    + requireNonNull(e.getCause()).getMessage();
+            throw new Failure(lastDeath, process.ranOutOfMemory() ? new OutOfMemory() : e);
         } catch (java.util.concurrent.TimeoutException e) {
             process.kill("it stopped responding");
             throw new Failure("the process that writes them has stopped responding", e);

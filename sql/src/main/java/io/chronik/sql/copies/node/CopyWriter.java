@@ -8,4 +8,9 @@ import java.nio.file.Path;
 /// Writes one file; see `CopyCall`. Blocks, and throws a `Failure`.
 interface CopyWriter {
     WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path);
+
+    /// The cause of a failure that a smaller file may avoid.
+    final class OutOfMemory extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 }

@@ -16,6 +16,8 @@ final class Failures<K> {
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
     private static final long MIN_BACKOFF_MS = 100;
     private static final long MAX_BACKOFF_MS = 30_000;
+    /// Shorter failures are not logged: most are races with retention or an election.
+    private static final long QUIET_MS = 3_000;
 
     private final Function<K, String> describe;
     private final LongSupplier clockMs;
@@ -51,8 +53,8 @@ final class Failures<K> {
                     + reason.replaceAll("\\s+", " ").replaceAll("\\.$", "") + ".";
             long nowMs = clockMs.getAsLong();
             long sinceMs = before == null ? nowMs : before.sinceMs();
-            // Most first failures are races with retention or an election.
-            if (before != null && before.lastMs() == sinceMs) LOG.atWarn().log(message);
+            if (before != null && before.lastMs() - sinceMs < QUIET_MS && nowMs - sinceMs >= QUIET_MS)
+                LOG.atWarn().log(message);
             long backoffMs = Math.clamp(nowMs - sinceMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
             failing.put(key, new Failing(sinceMs, nowMs, nowMs + backoffMs, message));
             onFailure.run();

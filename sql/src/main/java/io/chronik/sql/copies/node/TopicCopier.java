@@ -33,6 +33,8 @@ final class TopicCopier {
     /// In multiples of the settling time: how often the files' attributes and the topic's columns are checked at most.
     private static final int CHECK_INTERVAL = 5;
 
+    private static final long MIN_FILE_BYTES = 1 << 20;
+
     private final CopyContext context;
     private final TopicFiles files;
     private final FileChecks checks;
@@ -45,11 +47,15 @@ final class TopicCopier {
     private volatile SourceTopic topic;
     private volatile Map<Integer, LeaderLog> lastLogs = Map.of();
     private volatile OptionalLong layout = OptionalLong.empty();
+    /// Shrinks if the records need too much memory.
+    private volatile long fileBytes;
+
     private long nextColumnCheckMs = Long.MIN_VALUE;
 
     TopicCopier(CopyContext context, Path sqlDirectory, SourceTopic topic) throws IOException {
         this.context = context;
         this.topic = topic;
+        fileBytes = context.maxFileBytes();
         CopyContext.Counters counters = context.counters();
         files = TopicFiles.open(
                 TopicFiles.directory(sqlDirectory, topic.id()), topic.name(), counters.damagedFiles()::increment);
@@ -117,7 +123,7 @@ final class TopicCopier {
                     .filter(file -> layout.orElse(file.layout()) == file.layout())
                     .toList();
             lag += CopyPlanner.lag(current, log);
-            isSettled &= CopyPlanner.next(current, log, log.stableOffset(), _ -> false)
+            isSettled &= CopyPlanner.next(current, log, log.stableOffset(), fileBytes / 2, _ -> false)
                             .isEmpty()
                     && current.size() == files.of(log.partition()).size();
             if (objects.isEmpty() || !isLeader(log)) continue;
@@ -149,7 +155,8 @@ final class TopicCopier {
         long dueOffset = schedules
                 .computeIfAbsent(partition, _ -> new TailSchedule(context.settleMs()))
                 .dueOffset(log, nowMs);
-        Optional<CopyPlanner.Write> next = CopyPlanner.next(files.of(partition), log, dueOffset, refresh::isOutdated);
+        Optional<CopyPlanner.Write> next =
+                CopyPlanner.next(files.of(partition), log, dueOffset, fileBytes / 2, refresh::isOutdated);
         if (next.isEmpty()) {
             if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
             nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
@@ -157,8 +164,7 @@ final class TopicCopier {
             return true;
         }
         OffsetRange range = next.get().range();
-        WrittenFile written =
-                write(range, next.get().mayEndEarly() ? context.maxFileBytes() : Long.MAX_VALUE, files.unfinished());
+        WrittenFile written = write(range, next.get().mayEndEarly() ? fileBytes : Long.MAX_VALUE, files.unfinished());
         CopyFile file = written.describe(range.start(), log.originAt(range.start()));
         if (isStillValid(file, log)) files.publish(partition, file, written.contents(), context.nowMs());
         return true;
@@ -200,7 +206,14 @@ final class TopicCopier {
     }
 
     private WrittenFile write(OffsetRange range, long maxBytes, Path path) {
-        WrittenFile written = context.writer().write(topic, range, maxBytes, path);
+        WrittenFile written;
+        try {
+            written = context.writer().write(topic, range, maxBytes, path);
+        } catch (Failure e) {
+            if (e.getCause() instanceof CopyWriter.OutOfMemory && fileBytes > MIN_FILE_BYTES)
+                fileBytes = Math.max(MIN_FILE_BYTES, fileBytes / 4);
+            throw e;
+        }
         context.counters().writtenBytes().add(written.sizeBytes());
         refresh.onLayout(written.layout());
         layout = refresh.layout();

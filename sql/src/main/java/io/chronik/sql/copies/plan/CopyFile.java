@@ -9,12 +9,14 @@ import java.util.regex.Pattern;
 /// so one rename or upload publishes a file together with its description.
 ///
 /// @param layout a hash of the table's columns when the file was written
-public record CopyFile(long start, long end, Origin origin, long layout, long records, long sizeBytes, int crc32c) {
+/// @param logBytes how much of the log was read for it
+public record CopyFile(
+        long start, long end, Origin origin, long layout, long records, long logBytes, long sizeBytes, int crc32c) {
     /// A file of another version is replaced.
     private static final String VERSION = "v1";
 
     private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})-" + VERSION
-            + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-([0-9a-f]+)\\.parquet");
+            + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-(\\d+)-([0-9a-f]+)\\.parquet");
 
     /// Empty unless `name` is exactly what [#name] returns for some file.
     public static Optional<CopyFile> parse(String name) {
@@ -31,7 +33,8 @@ public record CopyFile(long start, long end, Origin origin, long layout, long re
                     Long.parseUnsignedLong(parts.group(6), 16),
                     Long.parseLong(parts.group(7)),
                     Long.parseLong(parts.group(8)),
-                    Integer.parseUnsignedInt(parts.group(9), 16));
+                    Long.parseLong(parts.group(9)),
+                    Integer.parseUnsignedInt(parts.group(10), 16));
             return file.start < file.end && file.name().equals(name) ? Optional.of(file) : Optional.empty();
         } catch (NumberFormatException tooLarge) {
             return Optional.empty();
@@ -41,7 +44,7 @@ public record CopyFile(long start, long end, Origin origin, long layout, long re
     public String name() {
         return String.format(
                 Locale.ROOT,
-                "%019d-%019d-%s-%d-%d-%x-%x-%d-%d-%x.parquet",
+                "%019d-%019d-%s-%d-%d-%x-%x-%d-%d-%d-%x.parquet",
                 start,
                 end,
                 VERSION,
@@ -50,6 +53,7 @@ public record CopyFile(long start, long end, Origin origin, long layout, long re
                 origin.compaction(),
                 layout,
                 records,
+                logBytes,
                 sizeBytes,
                 crc32c);
     }

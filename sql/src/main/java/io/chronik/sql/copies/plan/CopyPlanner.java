@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 public final class CopyPlanner {
     static final int MIN_MERGED_FILES = 4;
     private static final long MAX_MERGED_RECORDS = 1 << 20;
-    private static final long MAX_MERGED_BYTES = 32 << 20;
 
     /// A file to write. It replaces the files that it overlaps.
     ///
@@ -21,16 +20,17 @@ public final class CopyPlanner {
 
     /// @param files those that match the log
     /// @param dueOffset the offset up to which the partition should be copied now
+    /// @param maxMergedBytes of the log
     /// @param isOutdated whether a file should be written again for its columns
     public static Optional<Write> next(
-            List<CopyFile> files, LeaderLog log, long dueOffset, Predicate<CopyFile> isOutdated) {
+            List<CopyFile> files, LeaderLog log, long dueOffset, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
         // Queries skip the deleted records, but they must also leave the disk.
         if (!files.isEmpty()
                 && files.getFirst().start() < log.startOffset()
                 && files.getFirst().end() <= log.stableOffset())
             return Optional.of(
                     replacing(log, log.startOffset(), files.getFirst().end()));
-        return merge(files, log)
+        return merge(files, log, maxMergedBytes)
                 .or(() ->
                         gaps(files, log.partition(), log.startOffset(), Math.min(dueOffset, log.stableOffset()))
                                 .stream()
@@ -63,7 +63,7 @@ public final class CopyPlanner {
 
     /// Finds adjacent small files of which none has more than half of their records. Each merge thus doubles the file
     /// that a record is in, so a record is rewritten only a logarithmic number of times.
-    private static Optional<Write> merge(List<CopyFile> files, LeaderLog log) {
+    private static Optional<Write> merge(List<CopyFile> files, LeaderLog log, long maxBytes) {
         for (int first = 0; first < files.size(); first++) {
             long records = 0;
             long largest = 0;
@@ -74,8 +74,8 @@ public final class CopyPlanner {
                 if (last > first && file.start() != files.get(last - 1).end()) break;
                 records += file.records();
                 largest = Math.max(largest, file.records());
-                bytes += file.sizeBytes();
-                if (records > MAX_MERGED_RECORDS || bytes > MAX_MERGED_BYTES || file.end() > log.stableOffset()) break;
+                bytes += file.logBytes();
+                if (records > MAX_MERGED_RECORDS || bytes > maxBytes || file.end() > log.stableOffset()) break;
                 if (last - first + 1 >= MIN_MERGED_FILES && 2 * largest <= records) end = file.end();
             }
             if (end >= 0) return Optional.of(replacing(log, files.get(first).start(), end));

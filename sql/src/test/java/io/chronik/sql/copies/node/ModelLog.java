@@ -30,6 +30,8 @@ final class ModelLog implements CopyWriter {
 
     private final List<LeaderLog.EpochStart> epochs = new ArrayList<>(List.of(new LeaderLog.EpochStart(0, 0)));
     private final long[] cleanEnds = new long[3];
+    /// A replica that was filled from a compacted leader lacks records although it has not compacted them itself.
+    private final long[] receivedEnds = new long[3];
     /// The offset of each committed transaction's record, by the offset of its marker.
     private final NavigableMap<Long, Long> transactions = new TreeMap<>();
 
@@ -44,7 +46,7 @@ final class ModelLog implements CopyWriter {
 
     ModelLog(Random random) {
         this.random = random;
-        isCompacted = random.nextInt(3) == 0;
+        isCompacted = random.nextInt(2) == 0;
     }
 
     void append() {
@@ -77,7 +79,12 @@ final class ModelLog implements CopyWriter {
     }
 
     void elect() {
+        long compactedEnd = compactedEnd();
         leader = random.nextInt(cleanEnds.length);
+        if (random.nextBoolean()) {
+            cleanEnds[leader] = 0;
+            receivedEnds[leader] = compactedEnd;
+        }
         int epoch = epochs.getLast().epoch() + 1;
         epochs.removeIf(each -> each.offset() >= end);
         epochs.add(new LeaderLog.EpochStart(epoch, end));
@@ -92,6 +99,7 @@ final class ModelLog implements CopyWriter {
         if (openOffset >= end) openOffset = -1;
         sealedEnd = Math.min(sealedEnd, end);
         Arrays.setAll(cleanEnds, replica -> Math.min(cleanEnds[replica], end));
+        Arrays.setAll(receivedEnds, replica -> Math.min(receivedEnds[replica], end));
         elect();
     }
 
@@ -111,7 +119,7 @@ final class ModelLog implements CopyWriter {
     List<String> read(long from, long to) {
         long first = Math.max(from, start);
         Map<Character, Long> newest = new HashMap<>();
-        records.headMap(cleanEnds[leader]).forEach((offset, record) -> newest.put(record.charAt(0), offset));
+        records.headMap(compactedEnd()).forEach((offset, record) -> newest.put(record.charAt(0), offset));
         return records.subMap(first, Math.max(first, Math.min(to, stable()))).entrySet().stream()
                 .filter(each -> newest.getOrDefault(each.getValue().charAt(0), -1L) <= each.getKey())
                 .map(each -> each.getKey() + " " + each.getValue())
@@ -127,10 +135,21 @@ final class ModelLog implements CopyWriter {
             List<String> lines = read(range.start(), fileEnd);
             Files.write(path, lines);
             FileContents contents = new FileContents(TableColumn.FIXED, DecodingCounts.NONE);
-            return new WrittenFile(fileEnd, layout, lines.size(), Files.size(path), Checksums.crc32c(path), contents);
+            return new WrittenFile(
+                    fileEnd,
+                    layout,
+                    lines.size(),
+                    lines.size() / 8,
+                    Files.size(path),
+                    Checksums.crc32c(path),
+                    contents);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private long compactedEnd() {
+        return Math.max(cleanEnds[leader], receivedEnds[leader]);
     }
 
     private long stable() {

@@ -46,7 +46,7 @@ class CopyPlansTest {
 
     @Test
     void theNameOfAFileIsItsFormat() {
-        String name = "0000000000000000005-0000000000000000009-v1-11-3-0-ffffffffffffffff-4-800-fffffffe.parquet";
+        String name = "0000000000000000005-0000000000000000009-v1-11-3-0-ffffffffffffffff-4-900-800-fffffffe.parquet";
 
         assertThat(CopyFile.parse(name)).contains(file(-1));
         assertThat(CopyFile.parse(name.replace("v1", "v2"))).isEmpty();
@@ -61,7 +61,7 @@ class CopyPlansTest {
     }
 
     private static CopyFile file(long layout) {
-        return new CopyFile(5, 9, new Origin(11, 2, 0), layout, 4, 800, -2);
+        return new CopyFile(5, 9, new Origin(11, 2, 0), layout, 4, 900, 800, -2);
     }
 
     private static LeaderLog log(long sealedEnd, long end) {
