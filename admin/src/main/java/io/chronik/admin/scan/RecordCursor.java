@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
@@ -34,6 +35,8 @@ public final class RecordCursor {
     private final CommittedBatches committed;
     private final long nextOffset;
     private int batchPosition;
+    private int maxUnpackedBytes = MAX_UNPACKED_BYTES;
+    private @Nullable Consumer<OffsetRange> onSkipped;
 
     private ByteBuffer records = ByteBuffer.allocate(0);
     private long baseOffset;
@@ -59,6 +62,12 @@ public final class RecordCursor {
         long end = range.end();
         for (MutableRecordBatch batch : chunk.batches().batches()) end = Math.min(range.end(), batch.nextOffset());
         nextOffset = end;
+    }
+
+    /// Makes [#next] pass over batches that decompress to more than `maxBytes`, and report their offsets.
+    public void skipBatchesOver(int maxBytes, Consumer<OffsetRange> listener) {
+        maxUnpackedBytes = maxBytes;
+        onSkipped = listener;
     }
 
     /// Where the next read continues, once all records of this one have been seen.
@@ -211,10 +220,12 @@ public final class RecordCursor {
 
     private ByteBuffer decompress(DefaultRecordBatch batch) {
         try (InputStream in = batch.recordInputStream(BufferSupplier.NO_CACHING)) {
-            byte[] bytes = in.readNBytes(MAX_UNPACKED_BYTES);
-            if (in.read() >= 0)
+            byte[] bytes = in.readNBytes(maxUnpackedBytes);
+            if (in.read() < 0) return ByteBuffer.wrap(bytes);
+            if (onSkipped == null)
                 throw unreadable("it decompresses to more than " + (MAX_UNPACKED_BYTES >> 20) + " MiB", null);
-            return ByteBuffer.wrap(bytes);
+            onSkipped.accept(range.from(batch.baseOffset()).before(batch.nextOffset()));
+            return ByteBuffer.allocate(0);
         } catch (IOException e) {
             throw unreadable("it cannot be decompressed", e);
         }

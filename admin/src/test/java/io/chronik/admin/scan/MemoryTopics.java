@@ -51,9 +51,13 @@ public final class MemoryTopics implements TopicSource {
     }
 
     /// Appends one batch.
-    public synchronized void append(String topic, int partition, SimpleRecord... records) {
+    public void append(String topic, int partition, SimpleRecord... records) {
+        append(topic, partition, Compression.NONE, records);
+    }
+
+    public synchronized void append(String topic, int partition, Compression compression, SimpleRecord... records) {
         Log log = log(topic, partition);
-        MemoryRecords batch = MemoryRecords.withRecords(log.end, Compression.NONE, records);
+        MemoryRecords batch = MemoryRecords.withRecords(log.end, compression, records);
         log.end += records.length;
         log.batchesByLastOffset.put(log.end - 1, batch);
     }

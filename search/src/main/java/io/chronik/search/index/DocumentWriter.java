@@ -16,7 +16,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.header.Header;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class DocumentWriter {
     /// Longer keys are identified by their SHA-256 hash.
     private static final int MAX_PLAIN_KEY_BYTES = 64;
+
+    /// The terms of one document must fit into the heap.
+    private static final int MAX_RECORD_BYTES = 4 << 20;
 
     /// A record that is ready to be written, except for its embedding.
     ///
@@ -72,8 +74,10 @@ final class DocumentWriter {
         ByteBuffer value = record.value();
         BytesRef identity = spec.isCompacted() && key != null ? identity(record.partition(), key) : null;
         if (identity != null && value == null) return new Change(record.offset(), identity, null, false);
-        List<Header> headers = record.headers();
-        RecordText text = RecordText.decode(decoder, spec.topic(), key, value, headers);
+        boolean isTooLarge = record.keyLength() + record.valueLength() > MAX_RECORD_BYTES;
+        RecordText text = isTooLarge
+                ? new RecordText(null, null, true, List.of())
+                : RecordText.decode(decoder, spec.topic(), key, value, record.headers());
         var address = new RecordAddress(record.partition(), record.offset());
         return new Change(
                 record.offset(), identity, mapper.map(address, record.timestampMs(), text), text.isUndecodable());

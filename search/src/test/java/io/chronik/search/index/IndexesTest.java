@@ -16,6 +16,7 @@ import io.chronik.search.mapping.VectorField;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.lucene.analysis.standard.StandardAnalyzer;
 import org.apache.lucene.document.Field;
@@ -175,6 +177,20 @@ class IndexesTest {
         assertThat(status("t"))
                 .extracting(IndexStatus::rejectedVectors, IndexStatus::undecodableRecords, IndexStatus::skippedFields)
                 .containsExactly(5L, 1L, 1L);
+    }
+
+    @Test
+    void recordsThatCouldExhaustTheHeapAreCountedAndSkipped() throws IOException {
+        specs = List.of(text("t"));
+        var large = new SimpleRecord("x".repeat(17 << 20).getBytes(StandardCharsets.UTF_8));
+
+        topics.append("t", 0, Compression.lz4().build(), large, large);
+        topics.append("t", 0, Compression.lz4().build(), large);
+        append("t", 1);
+
+        awaitReady("t", 2);
+        assertThat(contents("t")).containsExactly("0:2=-1", "0:3=0");
+        assertThat(status("t").undecodableRecords()).isEqualTo(3);
     }
 
     @Test
