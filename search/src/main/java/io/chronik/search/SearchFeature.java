@@ -71,11 +71,11 @@ public final class SearchFeature implements Feature {
         serving.cluster().metadata().addListener(this::onImage);
     }
 
+    /// A node that has an index also looks at the metadata every second.
     private void onImage(ImageDelta delta) {
-        if (delta.configs().isEmpty()
-                && delta.nodes().isEmpty()
-                && delta.topics().isEmpty()) return;
-        if (search.ifBuilt().isPresent() || enablesSearch(delta)) search.get().onMetadataChanged();
+        boolean mayMoveIndexes = search.ifBuilt().isPresent()
+                && !(delta.configs().isEmpty() && delta.nodes().isEmpty());
+        if (mayMoveIndexes || enablesSearch(delta)) search.get().onMetadataChanged();
     }
 
     private static boolean enablesSearch(ImageDelta delta) {

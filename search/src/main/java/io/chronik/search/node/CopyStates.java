@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// What the child has last reported about a node's copies. Immutable.
 ///
@@ -38,31 +39,18 @@ record CopyStates(int nodeId, Map<String, Entry> entries, long reportedMs) {
             IndexStatus status = byTopic.get(spec.topic());
             if (status == null) continue;
             Entry old = entry(spec).orElse(new Entry(spec, status, nowMs, nowMs));
-            boolean wasDown = old.status().state() == IndexStatus.State.UNAVAILABLE;
+
             boolean isHealthy = status.problem().isEmpty()
-                    || (!wasDown && status.documents() > old.status().documents());
-            next.put(
-                    spec.topic(),
-                    new Entry(spec, status, wasDown ? nowMs : old.openedMs(), isHealthy ? nowMs : old.healthyMs()));
+                    || status.documents() > old.status().documents();
+            next.put(spec.topic(), new Entry(spec, status, old.openedMs(), isHealthy ? nowMs : old.healthyMs()));
         }
         return new CopyStates(nodeId, next, nowMs);
-    }
-
-    /// The child has ended.
-    CopyStates onFailure(List<IndexSpec> specs, String reason, long nowMs) {
-        return onReport(
-                specs,
-                specs.stream()
-                        .map(spec -> IndexCopy.unavailable(spec.topic(), nodeId, reason)
-                                .status())
-                        .toList(),
-                nowMs);
     }
 
     /// Empty unless the child was given exactly this spec: an index of a deleted topic may have the same name.
     Optional<IndexCopy> copy(IndexSpec spec, long nowMs) {
         return entry(spec).map(entry -> {
-            if (nowMs - reportedMs > SILENT_MS && entry.status().state() != IndexStatus.State.UNAVAILABLE)
+            if (nowMs - reportedMs > SILENT_MS)
                 return IndexCopy.unavailable(spec.topic(), nodeId, "the search process is not responding");
             return new IndexCopy(entry.status(), isStarting(entry, nowMs));
         });
@@ -87,7 +75,11 @@ record CopyStates(int nodeId, Map<String, Entry> entries, long reportedMs) {
         entries.forEach((topic, entry) -> {
             if (nowMs - entry.healthyMs() < STUCK_MS) return;
             String problem = entry.status().problem().orElse("the search process is not responding");
-            topicsByProblem.computeIfAbsent(problem, _ -> new ArrayList<>()).add(topic);
+            topicsByProblem
+                    .computeIfAbsent(
+                            problem.replaceAll("(?<![\\w.-])" + Pattern.quote(topic) + "(?!\\w)", "TOPIC"),
+                            _ -> new ArrayList<>())
+                    .add(topic);
         });
         // Findings need no permission on topics, so they name none.
         return topicsByProblem.entrySet().stream()

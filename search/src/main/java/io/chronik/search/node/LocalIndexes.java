@@ -27,10 +27,10 @@ final class LocalIndexes implements AutoCloseable {
     private static final long MIN_BACKOFF_MS = 200;
     private static final long MAX_BACKOFF_MS = 30_000;
 
-    /// A child that ran this long before it ended is restarted without backoff.
+    /// The backoff is reset when the last failure is this long ago.
     private static final long STABLE_MS = 60_000;
 
-    /// The children of this many failures in a row are still worth waiting for.
+    /// After more restarts in a row, searches stop waiting for the next child, and health reports it.
     private static final int HEALTHY_RESTARTS = 3;
 
     private final ClusterContext cluster;
@@ -127,19 +127,19 @@ final class LocalIndexes implements AutoCloseable {
         try {
             List<IndexStatus> statuses = process.assign(assignment);
             states = states.onReport(specs, statuses, nowMs());
-            if (nowMs() - lastFailureMs > STABLE_MS + MAX_BACKOFF_MS) failures = 0;
+            if (nowMs() - lastFailureMs > STABLE_MS) failures = 0;
         } catch (Failure e) {
-            if (!isClosed()) backOff(specs, String.valueOf(e.getMessage()));
+            if (!isClosed()) backOff(String.valueOf(e.getMessage()));
         }
     }
 
-    private void backOff(List<IndexSpec> specs, String reason) throws InterruptedException {
+    private void backOff(String reason) throws InterruptedException {
         int earlier = failures;
         long backoffMs = Math.min(MIN_BACKOFF_MS << Math.min(earlier, 10), MAX_BACKOFF_MS);
         lastFailure = reason;
         lastFailureMs = nowMs();
         failures = earlier + 1;
-        states = states.onFailure(specs, reason, nowMs());
+        states = CopyStates.none(cluster.nodeId());
         LOG.atWarn()
                 .addKeyValue("reason", reason)
                 .addKeyValue("backoffMs", backoffMs)
@@ -150,16 +150,19 @@ final class LocalIndexes implements AutoCloseable {
 
     /// Empty if the node neither has a copy nor is about to get one.
     Optional<IndexCopy> copy(IndexedTopics.Placed topic) {
+        String name = topic.spec().topic();
         Optional<IndexCopy> known = states.copy(topic.spec(), nowMs());
-        if (!topic.holders().contains(cluster.nodeId())) return known;
-        IndexCopy copy = known.orElseGet(() -> IndexCopy.starting(topic.spec().topic(), cluster.nodeId()));
-        boolean isRestarting =
-                copy.status().state() == IndexStatus.State.UNAVAILABLE && failures > 0 && failures <= HEALTHY_RESTARTS;
-        return Optional.of(isRestarting ? new IndexCopy(copy.status(), true) : copy);
+        if (!topic.holders().contains(cluster.nodeId())) return known.filter(_ -> process.isRunning());
+        if (failures > HEALTHY_RESTARTS && (known.isEmpty() || !process.isRunning()))
+            return Optional.of(IndexCopy.unavailable(name, cluster.nodeId(), lastFailure));
+        return known.filter(_ -> process.isRunning()).or(() -> Optional.of(IndexCopy.starting(name, cluster.nodeId())));
     }
 
     List<IndexStatus> statuses() {
-        return states.entries().values().stream().map(CopyStates.Entry::status).toList();
+        return topics.current().values().stream()
+                .flatMap(topic -> copy(topic).stream())
+                .map(IndexCopy::status)
+                .toList();
     }
 
     List<String> findings() {

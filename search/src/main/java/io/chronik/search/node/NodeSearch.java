@@ -54,41 +54,38 @@ public final class NodeSearch implements AutoCloseable {
 
     /// @param body the JSON of Elasticsearch's `_search`
     public SearchResponse.Reply search(Caller caller, TopicSelector selector, String body) {
+        return serve(caller, selector, Optional.of(body));
+    }
+
+    public SearchResponse.Reply mapping(Caller caller, TopicSelector selector) {
+        return serve(caller, selector, Optional.empty());
+    }
+
+    private SearchResponse.Reply serve(Caller caller, TopicSelector selector, Optional<String> body) {
         long startNs = System.nanoTime();
         List<String> names = selector.expressions();
         SearchResponse.Reply reply;
         try {
-            JsonTrees.requireSmall(body);
+            body.ifPresent(JsonTrees::requireSmall);
             names = resolve(caller, selector);
             reply = names.isEmpty()
-                    ? new SearchResponse.Reply(200, NO_HITS)
-                    : dispatch(caller, names, Optional.of(body));
+                    ? new SearchResponse.Reply(200, body.isPresent() ? NO_HITS : "{}")
+                    : dispatch(caller, names, body);
         } catch (SearchRefused e) {
             reply = SearchErrors.reply(e);
         }
         long elapsedUs = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNs);
-        metrics.onSearch(reply.status(), elapsedUs);
+        if (body.isPresent()) metrics.onSearch(reply.status(), elapsedUs);
         // The authorizer has logged a denial already, with a rate limit.
-        if (reply.status() != 403) {
-            var _ = cluster.security()
-                    .audit(
-                            caller,
-                            AdminChange.of("topics searched", Errors.NONE.code())
-                                    .with("topics", String.join(",", names))
-                                    .with("status", reply.status())
-                                    .with("elapsedMs", elapsedUs / 1_000)
-                                    .with("request", body));
-        }
+        if (reply.status() == 403) return reply;
+        AdminChange event = AdminChange.of(
+                        body.isPresent() ? "topics searched" : "search mapping read", Errors.NONE.code())
+                .with("topics", String.join(",", names))
+                .with("status", reply.status())
+                .with("elapsedMs", elapsedUs / 1_000);
+        var _ = cluster.security()
+                .audit(caller, body.map(text -> event.with("request", text)).orElse(event));
         return reply;
-    }
-
-    public SearchResponse.Reply mapping(Caller caller, TopicSelector selector) {
-        try {
-            List<String> names = resolve(caller, selector);
-            return names.isEmpty() ? new SearchResponse.Reply(200, "{}") : dispatch(caller, names, Optional.empty());
-        } catch (SearchRefused e) {
-            return SearchErrors.reply(e);
-        }
     }
 
     private List<String> resolve(Caller caller, TopicSelector selector) {

@@ -13,6 +13,7 @@ import io.chronik.server.child.ChildProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +33,7 @@ final class SearchProcess implements AutoCloseable {
     private final Runnable onEnded;
     private final AtomicLong starts = new AtomicLong();
     private volatile @Nullable ChildProcess<SearchCall, SearchResponse> child;
+    private volatile CompletableFuture<String> ended = CompletableFuture.completedFuture("");
     private boolean isClosed;
 
     /// @param onEnded must not block
@@ -67,7 +69,8 @@ final class SearchProcess implements AutoCloseable {
         current = ChildProcess.start(launch, SearchCall.PROTOCOL);
         child = current;
         starts.incrementAndGet();
-        var _ = current.ended().thenRun(onEnded);
+        ended = current.ended();
+        var _ = ended.thenRun(onEnded);
         return current;
     }
 
@@ -84,8 +87,13 @@ final class SearchProcess implements AutoCloseable {
         var current = child;
         if (current == null) return new PeerReply.Failed("the search process is not running");
         try {
-            return new PeerReply.Executed(
-                    (SearchResponse.Reply) current.send(call).get(SEARCH_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+            var reply = (SearchResponse.Reply) current.send(call).get(SEARCH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            return reply.status() == 503
+                    ? new PeerReply.Failed(JsonTrees.response(reply.json())
+                            .at("/error/reason")
+                            .asText()
+                            .replaceFirst("\\.$", ""))
+                    : new PeerReply.Executed(reply);
         } catch (ExecutionException e) {
             String reason = reasonOf(e);
             // A search that exhausts one node's heap must not do so on all nodes.
@@ -120,6 +128,10 @@ final class SearchProcess implements AutoCloseable {
         var current = child;
         if (current != null) current.close();
         child = null;
+    }
+
+    boolean isRunning() {
+        return !ended.isDone();
     }
 
     long startCount() {
