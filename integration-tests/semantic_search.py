@@ -1,6 +1,6 @@
 """Searches the sentences of docs/ by meaning, with a real model on loopback, and measures the recall.
 
-    pip install huggingface_hub numpy onnxruntime tokenizers
+    pip install huggingface_hub numpy onnxruntime 'tokenizers>=1'
     python integration-tests/semantic_search.py [CHRONIK]   starts a node, shows some queries and measures recall@10
     python integration-tests/semantic_search.py --serve PORT   only serves the model at /v1/embeddings
 
@@ -24,7 +24,7 @@ from pathlib import Path
 import numpy as np
 import onnxruntime
 from huggingface_hub import hf_hub_download
-from tokenizers import Tokenizer
+from tokenizers import Padding, Tokenizer, Truncation
 
 ROOT = Path(__file__).resolve().parent.parent
 MODEL = "sentence-transformers/all-MiniLM-L6-v2"
@@ -40,9 +40,10 @@ K = 10
 
 class Model:
     def __init__(self):
-        self.tokenizer = Tokenizer.from_file(hf_hub_download(ONNX_REPOSITORY, "tokenizer.json"))
-        self.tokenizer.enable_truncation(256)
-        self.tokenizer.enable_padding()
+        tokenizer = Tokenizer.from_file(hf_hub_download(ONNX_REPOSITORY, "tokenizer.json"))
+        tokenizer.truncation = Truncation(max_length=256)
+        tokenizer.padding = Padding()
+        self.tokenizer = tokenizer.compile()
         options = onnxruntime.SessionOptions()
         options.intra_op_num_threads = 1
         self.session = onnxruntime.InferenceSession(hf_hub_download(ONNX_REPOSITORY, "onnx/model.onnx"), options)
