@@ -34,6 +34,7 @@ public final class RecordCursor {
     private final Iterator<MutableRecordBatch> batches;
     private final CommittedBatches committed;
     private final long nextOffset;
+    private final long fetchedOffsets;
     private int batchPosition;
     private int maxUnpackedBytes = MAX_UNPACKED_BYTES;
     private @Nullable Consumer<OffsetRange> onSkipped;
@@ -60,8 +61,13 @@ public final class RecordCursor {
         batches = chunk.batches().batches().iterator();
         committed = new CommittedBatches(chunk.aborted());
         long end = range.end();
-        for (MutableRecordBatch batch : chunk.batches().batches()) end = Math.min(range.end(), batch.nextOffset());
-        nextOffset = end;
+        long first = Long.MAX_VALUE;
+        for (MutableRecordBatch batch : chunk.batches().batches()) {
+            first = Math.min(first, batch.baseOffset());
+            end = batch.nextOffset();
+        }
+        nextOffset = Math.min(range.end(), end);
+        fetchedOffsets = Math.max(0, end - first);
     }
 
     /// Makes [#next] pass over batches that decompress to more than `maxBytes`, and report their offsets.
@@ -98,6 +104,11 @@ public final class RecordCursor {
             expected = batch.nextOffset();
         }
         return expected < nextOffset;
+    }
+
+    /// How many offsets the fetched bytes cover, including those outside the range.
+    public long fetchedOffsets() {
+        return fetchedOffsets;
     }
 
     public int partition() {
@@ -161,8 +172,12 @@ public final class RecordCursor {
                 : ByteBuffer.wrap(array(), valueStart, valueLength).slice();
     }
 
+    public boolean hasHeaders() {
+        return array()[headersStart] != 0;
+    }
+
     public List<Header> headers() {
-        if (array()[headersStart] == 0) return List.of();
+        if (!hasHeaders()) return List.of();
         ByteBuffer in = ByteBuffer.wrap(array()).position(headersStart);
         List<Header> headers = new ArrayList<>();
         for (int left = ByteUtils.readVarint(in); left > 0; left--)

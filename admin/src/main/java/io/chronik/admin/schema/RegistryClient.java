@@ -107,7 +107,7 @@ public final class RegistryClient {
     }
 
     /// The schema of a record whose producer may or may not have used `subject`.
-    SchemaDefinition schemaUsedFor(SchemaId id, String subject) {
+    public SchemaDefinition schemaUsedFor(SchemaId id, String subject) {
         return RegistryCalls.ifFound(() -> schema(id, subject)).orElseGet(() -> schema(id, ""));
     }
 

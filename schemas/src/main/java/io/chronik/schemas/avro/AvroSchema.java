@@ -2,6 +2,7 @@ package io.chronik.schemas.avro;
 
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
@@ -16,6 +17,7 @@ import org.apache.avro.Schema;
 /// types, and `Schema.equals` ignores documentation.
 final class AvroSchema implements ParsedSchema {
     private final SchemaSource source;
+    private final AvroType root;
     private final Schema schema;
     private final String canonicalText;
     private final PayloadCodec codec;
@@ -24,6 +26,7 @@ final class AvroSchema implements ParsedSchema {
     @SuppressWarnings("deprecation") // Avro has no other way to print a schema without its references.
     AvroSchema(SchemaSource source, AvroType root, List<Schema> referenced) {
         this.source = source;
+        this.root = root;
         this.schema = root.schema();
         this.canonicalText = schema.toString(referenced, false);
         this.codec = new AvroCodec(root);
@@ -71,6 +74,11 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public PayloadCodec codec(List<Integer> messagePath) {
         return codec;
+    }
+
+    @Override
+    public DataType dataType(List<Integer> messagePath) {
+        return AvroDataTypes.of(root);
     }
 
     @Override

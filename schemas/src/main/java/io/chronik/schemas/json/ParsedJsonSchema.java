@@ -3,6 +3,7 @@ package io.chronik.schemas.json;
 import io.chronik.base.Lazy;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
@@ -62,6 +63,11 @@ final class ParsedJsonSchema implements ParsedSchema {
             case BACKWARD -> SchemaComparison.compare(graph, oldGraph, check);
             case FORWARD -> SchemaComparison.compare(oldGraph, graph, check);
         };
+    }
+
+    @Override
+    public DataType dataType(List<Integer> messagePath) {
+        return JsonDataTypes.of(graph.root());
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.chronik.schemas.protobuf;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protobuf.descriptor.ProtoFile;
 import io.chronik.schemas.protobuf.payload.ProtobufCodecs;
+import io.chronik.schemas.protobuf.payload.ProtobufDataTypes;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,6 +69,13 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public Optional<List<Integer>> messagePath(String messageName) {
         return MessagePaths.pathOf(file.descriptor(), messageName);
+    }
+
+    @Override
+    public DataType dataType(List<Integer> messagePath) {
+        return new DataType.Union(MessagePaths.candidates(file.descriptor(), messagePath).stream()
+                .map(ProtobufDataTypes::of)
+                .toList());
     }
 
     @Override

@@ -24,6 +24,7 @@ final class Assertions {
 
     static void copy(JsonNode source, Draft draft, Subschema target) {
         copyType(source.path("type"), target);
+        target.setFormat(source.path("format").asText());
         if (source.path("enum").isArray()) {
             target.putAssertion(
                     "enum", textSet(source.path("enum").valueStream().map(JsonText::sorted)));

@@ -27,6 +27,7 @@ public final class Subschema {
     private final Map<String, Subschema> children = new TreeMap<>();
     private final Map<String, List<Subschema>> lists = new TreeMap<>();
     private final Map<String, Map<String, Subschema>> maps = new TreeMap<>();
+    private String format = "";
     private boolean hasDefault;
     private boolean isReferenced;
 
@@ -41,6 +42,11 @@ public final class Subschema {
     /// What `type` allows. Empty for the schema `false`.
     public Set<ValueKind> kinds() {
         return Collections.unmodifiableSet(kinds);
+    }
+
+    /// The annotation `format`, which constrains nothing; empty if there is none.
+    public String format() {
+        return format;
     }
 
     public boolean hasDefault() {
@@ -124,6 +130,10 @@ public final class Subschema {
 
     void restrictTo(Set<ValueKind> allowed) {
         kinds.retainAll(allowed);
+    }
+
+    void setFormat(String name) {
+        format = name;
     }
 
     void markDefault() {

@@ -40,7 +40,11 @@ enum WellKnownType {
     private static final Map<Descriptor, WellKnownType> TYPES = types();
 
     static WellKnownType of(MessageLayout layout) {
-        return TYPES.getOrDefault(layout.descriptor(), NONE);
+        return of(layout.descriptor());
+    }
+
+    static WellKnownType of(Descriptor message) {
+        return TYPES.getOrDefault(message, NONE);
     }
 
     static Set<Descriptor> descriptors() {

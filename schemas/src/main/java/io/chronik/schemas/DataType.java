@@ -1,0 +1,52 @@
+package io.chronik.schemas;
+
+import java.util.List;
+
+/// The type of the JSON that [PayloadCodec#toJson] writes, in terms that all formats share. Every value can be null.
+public sealed interface DataType {
+    /// Deeper values are described as [Scalar#ANY], and so are recursive ones.
+    int MAX_DEPTH = 12;
+
+    /// Types that are used many times can expand exponentially. Beyond this many fields, structs are [Scalar#ANY].
+    int MAX_FIELDS = 10_000;
+
+    enum Scalar implements DataType {
+        /// Nothing is known, or the value is always null.
+        UNKNOWN,
+        /// Any JSON.
+        ANY,
+        BOOLEAN,
+        /// A number or a string of digits.
+        LONG,
+        /// A number, or the string `NaN`, `Infinity` or `-Infinity`.
+        DOUBLE,
+        STRING,
+        /// A string with one character for each byte.
+        LATIN1_BYTES,
+        BASE64_BYTES,
+        DATE,
+        TIME,
+        /// ISO 8601 without an offset.
+        LOCAL_TIMESTAMP,
+        TIMESTAMP
+    }
+
+    record Decimal(int precision, int scale) implements DataType {}
+
+    record ListOf(DataType element) implements DataType {}
+
+    /// An object whose keys are data.
+    record MapOf(DataType value) implements DataType {}
+
+    record Struct(List<Member> members) implements DataType {}
+
+    /// A value of any of these types.
+    record Union(List<DataType> branches) implements DataType {}
+
+    /// @param defaultJson the value if the member is absent
+    record Member(String name, DataType type, String defaultJson) {
+        public Member(String name, DataType type) {
+            this(name, type, "null");
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.chronik.schemas.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.DataType;
+import io.chronik.schemas.DataType.Member;
+import io.chronik.schemas.DataType.Scalar;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Describes what [AvroToJson] writes.
+final class AvroDataTypes {
+    private final Set<AvroType> enclosing = new HashSet<>();
+    private int fieldsLeft = DataType.MAX_FIELDS;
+
+    private AvroDataTypes() {}
+
+    static DataType of(AvroType root) {
+        return new AvroDataTypes().describe(root, 0);
+    }
+
+    private DataType describe(AvroType type, int depth) {
+        if (depth > DataType.MAX_DEPTH) return Scalar.ANY;
+        return switch (type.logicalForm()) {
+            case DecimalForm decimal -> new DataType.Decimal(decimal.precision(), decimal.scale());
+            case UuidForm _ -> Scalar.STRING;
+            case TimeForm time ->
+                switch (time.kind()) {
+                    case DATE -> Scalar.DATE;
+                    case TIME -> Scalar.TIME;
+                    case TIMESTAMP -> Scalar.TIMESTAMP;
+                    case LOCAL_TIMESTAMP -> Scalar.LOCAL_TIMESTAMP;
+                };
+            case null ->
+                switch (type.kind()) {
+                    case NULL -> Scalar.UNKNOWN;
+                    case BOOLEAN -> Scalar.BOOLEAN;
+                    case INT, LONG -> Scalar.LONG;
+                    case FLOAT, DOUBLE -> Scalar.DOUBLE;
+                    case STRING, ENUM -> Scalar.STRING;
+                    case BYTES, FIXED -> Scalar.LATIN1_BYTES;
+                    case ARRAY -> new DataType.ListOf(describe(type.element(), depth + 1));
+                    case MAP -> new DataType.MapOf(describe(type.element(), depth + 1));
+                    case UNION -> union(type, depth);
+                    case RECORD -> record(type, depth);
+                };
+        };
+    }
+
+    private DataType union(AvroType union, int depth) {
+        List<DataType> branches = new ArrayList<>();
+        for (AvroType branch : union.branches()) {
+            DataType type = describe(branch, depth);
+            branches.add(
+                    union.needsBranchName(branches.size())
+                            ? new DataType.Struct(
+                                    List.of(new Member(branch.schema().getFullName(), type)))
+                            : type);
+        }
+        return new DataType.Union(branches);
+    }
+
+    private DataType record(AvroType record, int depth) {
+        if (fieldsLeft <= 0 || !enclosing.add(record)) return Scalar.ANY;
+        fieldsLeft -= 1 + record.fields().size();
+        List<Member> members = new ArrayList<>();
+        for (AvroType.Field field : record.fields())
+            members.add(new Member(field.name(), describe(field.type(), depth + 1), defaultOf(field)));
+        enclosing.remove(record);
+        return new DataType.Struct(members);
+    }
+
+    /// Only defaults that are written like the values themselves.
+    private static String defaultOf(AvroType.Field field) {
+        JsonNode value = field.defaultValue();
+        if (value == null || (value.isContainerNode() && !value.isEmpty())) return "null";
+        AvroType type = field.type();
+        boolean isLogical =
+                type.logicalForm() != null || type.branches().stream().anyMatch(branch -> branch.logicalForm() != null);
+        return isLogical && !value.isContainerNode() ? "null" : value.toString();
+    }
+}

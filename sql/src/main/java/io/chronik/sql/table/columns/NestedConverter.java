@@ -1,0 +1,137 @@
+package io.chronik.sql.table.columns;
+
+import io.chronik.schemas.DataType;
+import io.chronik.schemas.DataType.Decimal;
+import io.chronik.schemas.DataType.ListOf;
+import io.chronik.schemas.DataType.MapOf;
+import io.chronik.schemas.DataType.Member;
+import io.chronik.schemas.DataType.Scalar;
+import io.chronik.schemas.DataType.Struct;
+import io.chronik.sql.table.json.JsonScanner;
+import io.chronik.sql.table.json.JsonStrings;
+import io.chronik.sql.table.json.MemberPositions;
+import io.chronik.sql.table.json.TextBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Rewrites valid JSON so that DuckDB's `from_json` converts all of it. DuckDB would round 1.5 to an integer, and turn
+/// other values that do not fit into NULL without a count. Not thread-safe.
+public final class NestedConverter {
+    private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+    /// @param labels each member's name in SQL as a JSON string, with a colon
+    private record Layout(MemberPositions positions, List<byte[]> labels, List<byte[]> defaults) {}
+
+    private final ScalarConverter scalars = new ScalarConverter();
+    private final IdentityHashMap<Struct, Layout> layouts = new IdentityHashMap<>();
+    private TextBuffer out = new TextBuffer(0);
+    private int mismatches;
+    private boolean isTooWide;
+
+    /// Null if the whole value does not fit.
+    public byte @Nullable [] convert(DataType type, byte[] in, int start, int end) {
+        out = new TextBuffer(end - start + 16);
+        mismatches = 0;
+        isTooWide = false;
+        write(type, in, start, end);
+        byte[] json = out.toArray();
+        return json[0] == 'n' ? null : json;
+    }
+
+    /// How many parts of the last value did not fit.
+    public int mismatches() {
+        return mismatches;
+    }
+
+    /// Whether a part of the last value needs a wider type.
+    public boolean isTooWide() {
+        return isTooWide;
+    }
+
+    private void write(DataType type, byte[] in, int start, int end) {
+        if (in[start] == 'n') {
+            out.append(NULL);
+        } else if (SqlTypes.isOpaque(type)) {
+            JsonStrings.copyValue(in, start, end, out);
+        } else if (type instanceof Scalar || type instanceof Decimal) {
+            writeScalar(type, in, start, end);
+        } else if (type instanceof ListOf list && in[start] == '[') {
+            out.append('[');
+            JsonScanner.forEachElement(in, start, end, (from, to) -> {
+                write(list.element(), in, from, to);
+                out.append(',');
+            });
+            out.close(']');
+        } else if (type instanceof Struct struct && in[start] == '{') {
+            writeStruct(struct, in, start, end);
+        } else if (type instanceof MapOf map && in[start] == '{') {
+            writeMap(map, in, start, end);
+        } else {
+            writeMismatch();
+        }
+    }
+
+    private void writeScalar(DataType type, byte[] in, int start, int end) {
+        ScalarConverter.Fit fit = scalars.convert(type, in, start, end);
+        isTooWide |= fit == ScalarConverter.Fit.TOO_WIDE;
+        if (fit != ScalarConverter.Fit.FITS) writeMismatch();
+        else if (SqlTypes.transport(type) == SqlTypes.Transport.VARCHAR) JsonStrings.quote(scalars.text(), out);
+        else out.append(in, start, end);
+    }
+
+    private void writeStruct(Struct struct, byte[] in, int start, int end) {
+        Layout layout = layouts.computeIfAbsent(struct, NestedConverter::layout);
+        MemberPositions found = layout.positions();
+        JsonScanner.object(in, start, end, found);
+        out.append('{');
+        for (int i = 0; i < struct.members().size(); i++) {
+            byte[] absent = layout.defaults().get(i);
+            if (!found.has(i) && absent[0] == 'n') continue;
+            out.append(layout.labels().get(i));
+            DataType type = struct.members().get(i).type();
+            if (found.has(i)) write(type, in, found.start(i), found.end(i));
+            else write(type, absent, 0, absent.length);
+            out.append(',');
+        }
+        out.close('}');
+    }
+
+    private void writeMap(MapOf map, byte[] in, int start, int end) {
+        Map<String, int[]> entries = new LinkedHashMap<>();
+        JsonScanner.forEachMember(in, start, end, (key, from, to) -> entries.put(key, new int[] {from, to}));
+        out.append('{');
+        entries.forEach((key, span) -> {
+            out.append(label(key));
+            write(map.value(), in, span[0], span[1]);
+            out.append(',');
+        });
+        out.close('}');
+    }
+
+    private void writeMismatch() {
+        mismatches++;
+        out.append(NULL);
+    }
+
+    private static Layout layout(Struct struct) {
+        List<Member> members = struct.members();
+        return new Layout(
+                new MemberPositions(members.stream().map(Member::name).toList()),
+                SqlTypes.names(members, List.of()).stream()
+                        .map(NestedConverter::label)
+                        .toList(),
+                members.stream()
+                        .map(member -> member.defaultJson().getBytes(StandardCharsets.UTF_8))
+                        .toList());
+    }
+
+    private static byte[] label(String name) {
+        TextBuffer label = new TextBuffer(name.length() + 3);
+        JsonStrings.quote(name.getBytes(StandardCharsets.UTF_8), label);
+        return label.append(':').toArray();
+    }
+}

@@ -1,0 +1,63 @@
+package io.chronik.sql.table.json;
+
+import com.fasterxml.jackson.core.io.NumberInput;
+import java.nio.charset.StandardCharsets;
+
+/// Reads valid JSON numbers.
+public final class JsonNumbers {
+    private static final int SAFE_LONG_DIGITS = 18;
+    private static final int EXACT_DOUBLE_DIGITS = 15;
+    private static final double[] POWERS_OF_TEN = {
+        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
+    };
+
+    private JsonNumbers() {}
+
+    /// Whether the number has neither a fraction nor an exponent.
+    public static boolean isInteger(byte[] in, int start, int end) {
+        for (int at = start + 1; at < end; at++) {
+            if (in[at] < '0' || in[at] > '9') return false;
+        }
+        return true;
+    }
+
+    public static int digitCount(byte[] in, int start, int end) {
+        return end - start - (in[start] == '-' ? 1 : 0);
+    }
+
+    public static boolean isLong(byte[] in, int start, int end) {
+        if (!isInteger(in, start, end)) return false;
+        int digits = digitCount(in, start, end);
+        if (digits != SAFE_LONG_DIGITS + 1) return digits <= SAFE_LONG_DIGITS;
+        // Nineteen digits are less than 2^64, so an overflow changes the sign.
+        return (toLong(in, start, end) < 0) == (in[start] == '-');
+    }
+
+    /// The number must be [a long][#isLong].
+    public static long toLong(byte[] in, int start, int end) {
+        boolean isNegative = in[start] == '-';
+        long value = 0;
+        for (int at = isNegative ? start + 1 : start; at < end; at++) value = value * 10 + (in[at] - '0');
+        return isNegative ? -value : value;
+    }
+
+    /// The nearest double.
+    public static double toDouble(byte[] in, int start, int end) {
+        if (end - start > EXACT_DOUBLE_DIGITS) return parse(in, start, end);
+        boolean isNegative = in[start] == '-';
+        long digits = 0;
+        int scale = 0;
+        for (int at = isNegative ? start + 1 : start; at < end; at++) {
+            if (in[at] > '9') return parse(in, start, end);
+            if (in[at] == '.') scale = end - at - 1;
+            else digits = digits * 10 + (in[at] - '0');
+        }
+        // Both operands are exact, so the quotient is rounded correctly.
+        double value = (double) digits / POWERS_OF_TEN[scale];
+        return isNegative ? -value : value;
+    }
+
+    private static double parse(byte[] in, int start, int end) {
+        return NumberInput.parseDouble(new String(in, start, end - start, StandardCharsets.ISO_8859_1), true);
+    }
+}

@@ -1,0 +1,184 @@
+package io.chronik.sql.table.json;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/// Checks JSON (RFC 8259, in UTF-8) and finds where its values end. The methods read `in` from `at` up to `end`, and
+/// return the position after what they have read, or [#INVALID].
+public final class JsonScanner {
+    public static final int INVALID = -1;
+    public static final int MAX_DEPTH = 500;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
+    private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
+    private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+    public interface ElementVisitor {
+        void visit(int start, int end);
+    }
+
+    public interface MemberVisitor {
+        void visit(String name, int start, int end);
+    }
+
+    private JsonScanner() {}
+
+    /// Skips whitespace.
+    public static int space(byte[] in, int at, int end) {
+        while (at < end && in[at] <= ' ' && (in[at] == ' ' || in[at] == '\n' || in[at] == '\r' || in[at] == '\t')) at++;
+        return at;
+    }
+
+    public static int value(byte[] in, int at, int end) {
+        return value(in, at, end, 0);
+    }
+
+    /// Reads the object whose brace is at `at`, and tells `found` where its members are.
+    public static int object(byte[] in, int at, int end, MemberPositions found) {
+        found.clear();
+        return object(in, at, end, 1, found);
+    }
+
+    /// The array must be valid.
+    public static void forEachElement(byte[] in, int start, int end, ElementVisitor visitor) {
+        int at = space(in, start + 1, end);
+        while (at < end - 1) {
+            int valueEnd = value(in, at, end);
+            visitor.visit(at, valueEnd);
+            at = afterSeparator(in, valueEnd, end);
+        }
+    }
+
+    /// The object must be valid.
+    public static void forEachMember(byte[] in, int start, int end, MemberVisitor visitor) {
+        int at = space(in, start + 1, end);
+        while (at < end - 1) {
+            int nameEnd = string(in, at, end);
+            int valueStart = afterSeparator(in, nameEnd, end);
+            int valueEnd = value(in, valueStart, end);
+            visitor.visit(
+                    new String(JsonStrings.unquote(in, at, nameEnd), StandardCharsets.UTF_8), valueStart, valueEnd);
+            at = afterSeparator(in, valueEnd, end);
+        }
+    }
+
+    private static int afterSeparator(byte[] in, int at, int end) {
+        return space(in, space(in, at, end) + 1, end);
+    }
+
+    private static int value(byte[] in, int at, int end, int depth) {
+        if (at >= end) return INVALID;
+        return switch (in[at]) {
+            case '"' -> string(in, at, end);
+            case '{' -> object(in, at, end, depth + 1, null);
+            case '[' -> array(in, at, end, depth + 1);
+            case 't' -> literal(in, at, end, TRUE);
+            case 'f' -> literal(in, at, end, FALSE);
+            case 'n' -> literal(in, at, end, NULL);
+            default -> number(in, at, end);
+        };
+    }
+
+    private static int object(byte[] in, int at, int end, int depth, @Nullable MemberPositions found) {
+        if (depth > MAX_DEPTH) return INVALID;
+        at = space(in, at + 1, end);
+        if (at < end && in[at] == '}') return at + 1;
+        while (at < end && in[at] == '"') {
+            int nameStart = at;
+            int nameEnd = plainText(in, at + 1, end);
+            boolean isPlain = nameEnd < end && in[nameEnd] == '"';
+            nameEnd = isPlain ? nameEnd + 1 : string(in, at, end);
+            if (nameEnd < 0) return INVALID;
+            at = space(in, nameEnd, end);
+            if (at >= end || in[at] != ':') return INVALID;
+            int valueStart = space(in, at + 1, end);
+            at = value(in, valueStart, end, depth);
+            if (at < 0) return INVALID;
+            if (found != null) found.offer(in, nameStart, nameEnd, isPlain, valueStart, at);
+            at = space(in, at, end);
+            if (at >= end) return INVALID;
+            if (in[at] != ',') return in[at] == '}' ? at + 1 : INVALID;
+            at = space(in, at + 1, end);
+        }
+        return INVALID;
+    }
+
+    private static int array(byte[] in, int at, int end, int depth) {
+        if (depth > MAX_DEPTH) return INVALID;
+        at = space(in, at + 1, end);
+        if (at < end && in[at] == ']') return at + 1;
+        while (true) {
+            at = value(in, at, end, depth);
+            if (at < 0) return INVALID;
+            at = space(in, at, end);
+            if (at >= end) return INVALID;
+            if (in[at] != ',') return in[at] == ']' ? at + 1 : INVALID;
+            at = space(in, at + 1, end);
+        }
+    }
+
+    private static int string(byte[] in, int at, int end) {
+        at = plainText(in, at + 1, end);
+        while (at < end) {
+            if (in[at] == '"') return at + 1;
+            at = in[at] == '\\' ? escape(in, at, end) : JsonStrings.multibyteCharacter(in, at, end);
+            if (at < 0) return INVALID;
+            at = plainText(in, at, end);
+        }
+        return INVALID;
+    }
+
+    /// Stops at a quote, a backslash, a control character or a byte above 127. The result can be beyond `end`.
+    private static int plainText(byte[] in, int at, int end) {
+        while (at < end && at <= in.length - Long.BYTES) {
+            long word = (long) LONGS.get(in, at);
+            // A subtraction sets the high bit of each byte that is too small. Borrows affect only later bytes.
+            long stops = (((word ^ ('"' * ONES)) - ONES) | ((word ^ ('\\' * ONES)) - ONES) | (word - ' ' * ONES) | word)
+                    & 0x8080808080808080L;
+            if (stops != 0) return at + (Long.numberOfTrailingZeros(stops) >>> 3);
+            at += Long.BYTES;
+        }
+        while (at < end && in[at] >= ' ' && in[at] != '"' && in[at] != '\\') at++;
+        return at;
+    }
+
+    private static int escape(byte[] in, int at, int end) {
+        if (at + 1 >= end) return INVALID;
+        if (in[at + 1] != 'u') return "\"\\/bfnrt".indexOf(in[at + 1]) >= 0 ? at + 2 : INVALID;
+        if (at + 6 > end) return INVALID;
+        for (int digit = at + 2; digit < at + 6; digit++) {
+            if (!HexFormat.isHexDigit(in[digit])) return INVALID;
+        }
+        return at + 6;
+    }
+
+    public static int number(byte[] in, int at, int end) {
+        if (at < end && in[at] == '-') at++;
+        at = at < end && in[at] == '0' ? at + 1 : digits(in, at, end);
+        if (at < 0 || at >= end) return at;
+        if (in[at] == '.') at = digits(in, at + 1, end);
+        if (at < 0 || at >= end || (in[at] | 0x20) != 'e') return at;
+        at++;
+        return digits(in, at < end && (in[at] == '+' || in[at] == '-') ? at + 1 : at, end);
+    }
+
+    private static int digits(byte[] in, int start, int end) {
+        int at = start;
+        while (at < end && (char) (in[at] - '0') <= 9) at++;
+        return at == start ? INVALID : at;
+    }
+
+    private static int literal(byte[] in, int at, int end, byte[] word) {
+        if (end - at < word.length) return INVALID;
+        for (int i = 1; i < word.length; i++) {
+            if (in[at + i] != word[i]) return INVALID;
+        }
+        return at + word.length;
+    }
+}

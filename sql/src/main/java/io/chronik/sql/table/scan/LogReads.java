@@ -1,0 +1,78 @@
+package io.chronik.sql.table.scan;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.TopicSource;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The fetches of one query: counts them, cancels them, and remembers why one failed. Thread-safe.
+public final class LogReads {
+    private final TopicSource source;
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
+
+    // Guarded by this object's monitor.
+    private final Set<Thread> waiting = new HashSet<>();
+    private boolean isCancelled;
+
+    public LogReads(TopicSource source) {
+        this.source = source;
+    }
+
+    /// Calls the source so that [#cancel] ends the wait.
+    public <T> T call(Function<TopicSource, T> request) {
+        enter();
+        try {
+            return request.apply(source);
+        } finally {
+            leave();
+        }
+    }
+
+    RecordCursor read(SourceTopic topic, OffsetRange range, long maxBytes) {
+        RecordCursor cursor = call(_ -> source.read(topic, range, (int) Math.max(1, maxBytes)));
+        bytes.addAndGet(cursor.sizeBytes());
+        return cursor;
+    }
+
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /// The query cannot succeed any more, so the other threads stop waiting too.
+    void fail(Failure cause) {
+        failure.compareAndSet(null, cause);
+        cancel();
+    }
+
+    public Optional<Failure> failure() {
+        return Optional.ofNullable(failure.get());
+    }
+
+    public synchronized void cancel() {
+        isCancelled = true;
+        waiting.forEach(Thread::interrupt);
+    }
+
+    private synchronized void enter() {
+        if (isCancelled) throw new Failure("The query was cancelled.", new CancellationException());
+        waiting.add(Thread.currentThread());
+    }
+
+    private synchronized void leave() {
+        waiting.remove(Thread.currentThread());
+        if (isCancelled) {
+            // The thread outlives the query.
+            var _ = Thread.interrupted();
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.chronik.sql.table.scan;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// What the scans of one topic have done in one run of a query. Thread-safe.
+public final class ScanCounters {
+    public final AtomicLong offsetsPlanned = new AtomicLong();
+    public final AtomicLong offsetsDone = new AtomicLong();
+    public final AtomicLong logRecords = new AtomicLong();
+    public final AtomicLong copiedRecords = new AtomicLong();
+    public final ProblemCounter undecodable = new ProblemCounter();
+
+    private final Map<String, ProblemCounter> mismatches = new ConcurrentSkipListMap<>();
+
+    public ProblemCounter mismatches(String column) {
+        return mismatches.computeIfAbsent(column, _ -> new ProblemCounter());
+    }
+
+    /// Sorted by column name.
+    public Map<String, ProblemCounter> mismatches() {
+        return Collections.unmodifiableMap(mismatches);
+    }
+}

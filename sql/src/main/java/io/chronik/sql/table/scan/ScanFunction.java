@@ -1,0 +1,140 @@
+package io.chronik.sql.table.scan;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.sql.table.columns.ScanColumn;
+import io.chronik.sql.table.columns.SqlTypes;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.duckdb.DuckDBColumnType;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDataChunkWriter;
+import org.duckdb.DuckDBFunctions;
+import org.duckdb.DuckDBTableFunction;
+import org.duckdb.DuckDBTableFunctionBindInfo;
+import org.duckdb.DuckDBTableFunctionBuilder;
+import org.duckdb.DuckDBTableFunctionCallInfo;
+import org.duckdb.DuckDBTableFunctionInitInfo;
+
+/// The table function of one query. Its argument is the number of a scan that was planned before, so SQL text cannot
+/// make it read anything else.
+public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan, ScanFunction.Run, ScanWorker> {
+    public static final String NAME = "chronik_scan";
+
+    /// A batch on the border of two pieces is read twice, so pieces are much larger than batches.
+    private static final long PIECE_BYTES = 24 << 20;
+
+    private static final long MAX_PIECES_PER_RANGE = 1_024;
+
+    /// @param hasFields whether values are expected to be objects
+    /// @param isSplit whether several threads may read one range
+    public record Scan(
+            SampledTopic topic,
+            List<OffsetRange> ranges,
+            List<ScanColumn> columns,
+            boolean hasFields,
+            boolean isSplit,
+            ScanCounters counters) {
+        long offsets() {
+            return ranges.stream()
+                    .mapToLong(range -> range.end() - range.start())
+                    .sum();
+        }
+    }
+
+    /// One execution of a scan. Its threads take the pieces in order.
+    public record Run(Queue<OffsetRange> pieces) {}
+
+    private final LogReads reads;
+    private final List<Scan> scans = new CopyOnWriteArrayList<>();
+
+    public ScanFunction(DuckDBConnection connection, LogReads reads) throws SQLException {
+        this.reads = reads;
+        try (DuckDBTableFunctionBuilder builder = DuckDBFunctions.tableFunction()) {
+            builder.withName(NAME)
+                    .withParameter(DuckDBColumnType.INTEGER)
+                    .withProjectionPushdown()
+                    .withFunction(this)
+                    .register(connection);
+        }
+    }
+
+    /// Plans a scan, and returns the SELECT that runs it.
+    public String select(Scan scan) {
+        scan.counters().offsetsPlanned.addAndGet(scan.offsets());
+        scans.add(scan);
+        StringJoiner sql = new StringJoiner(", ", "SELECT ", " FROM " + NAME + "(" + (scans.size() - 1) + ")");
+        for (int i = 0; i < scan.columns().size(); i++) {
+            ScanColumn column = scan.columns().get(i);
+            sql.add(column.expression(rawName(i)) + " AS " + SqlTypes.quote(column.name()));
+        }
+        return sql.toString();
+    }
+
+    /// Qualified, because a field can have the same name.
+    private static String rawName(int index) {
+        return NAME + ".c" + index;
+    }
+
+    @Override
+    public Scan bind(DuckDBTableFunctionBindInfo info) {
+        Scan scan = scans.get(info.getParameter(0).getInt());
+        for (int i = 0; i < scan.columns().size(); i++) {
+            info.addResultColumn(
+                    "c" + i,
+                    switch (SqlTypes.transport(scan.columns().get(i).type())) {
+                        case BOOLEAN -> DuckDBColumnType.BOOLEAN;
+                        case BIGINT -> DuckDBColumnType.BIGINT;
+                        case DOUBLE -> DuckDBColumnType.DOUBLE;
+                        case VARCHAR -> DuckDBColumnType.VARCHAR;
+                    });
+        }
+        info.setCardinality(scan.offsets(), false);
+        return scan;
+    }
+
+    @Override
+    public Run init(DuckDBTableFunctionInitInfo info) {
+        Scan scan = info.getBindData();
+        long pieceOffsets =
+                1 + (long) (PIECE_BYTES / Math.max(1, scan.topic().known.bytesPerOffset()));
+        Queue<OffsetRange> pieces = new ConcurrentLinkedQueue<>();
+        scan.ranges().forEach(range -> pieces.addAll(scan.isSplit() ? split(range, pieceOffsets) : List.of(range)));
+        info.setMaxThreads(Math.max(1, pieces.size()));
+        return new Run(pieces);
+    }
+
+    private static List<OffsetRange> split(OffsetRange range, long pieceOffsets) {
+        long offsets = range.end() - range.start();
+        long size = Math.ceilDiv(offsets, Math.clamp(Math.ceilDiv(offsets, pieceOffsets), 1, MAX_PIECES_PER_RANGE));
+        List<OffsetRange> pieces = new ArrayList<>();
+        for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
+            pieces.add(rest.before(rest.start() + size));
+        return pieces;
+    }
+
+    @Override
+    public ScanWorker localInit(DuckDBTableFunctionInitInfo info) {
+        Scan scan = info.getBindData();
+        List<ScanColumn> projected = new ArrayList<>();
+        for (long i = 0; i < info.getColumnCount(); i++)
+            projected.add(scan.columns().get((int) info.getColumnIndex(i)));
+        return new ScanWorker(scan, projected);
+    }
+
+    @Override
+    public long apply(DuckDBTableFunctionCallInfo info, DuckDBDataChunkWriter chunk) {
+        try {
+            return info.<ScanWorker>getLocalInitData()
+                    .fill(info.<Run>getInitData().pieces(), chunk);
+        } catch (Failure e) {
+            reads.fail(e);
+            throw e;
+        }
+    }
+}

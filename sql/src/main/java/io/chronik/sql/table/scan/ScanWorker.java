@@ -1,0 +1,88 @@
+package io.chronik.sql.table.scan;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.sql.table.columns.ScanColumn;
+import java.util.List;
+import java.util.Queue;
+import org.duckdb.DuckDBDataChunkWriter;
+import org.duckdb.DuckDBTableFunctionState;
+import org.jspecify.annotations.Nullable;
+
+/// One thread's part of a scan. It holds one fetch response at a time. Not thread-safe.
+final class ScanWorker implements DuckDBTableFunctionState {
+    /// Fetches start small, so that a LIMIT reads little.
+    private static final long FIRST_FETCH_BYTES = 64 << 10;
+
+    private static final long MAX_FETCH_BYTES = 1 << 20;
+    private static final long MAX_CHUNK_TEXT_BYTES = 4 << 20;
+
+    private final SampledTopic topic;
+    private final ScanCounters counters;
+    private final RowWriter rows;
+    private long fetchBytes = FIRST_FETCH_BYTES;
+    private double bytesPerOffset;
+    private OffsetRange piece = new OffsetRange(0, 0, 0);
+
+    /// The offsets of the piece before this one have been returned.
+    private long position;
+
+    private @Nullable RecordCursor cursor;
+
+    ScanWorker(ScanFunction.Scan scan, List<ScanColumn> projected) {
+        topic = scan.topic();
+        counters = scan.counters();
+        rows = new RowWriter(scan, projected);
+        bytesPerOffset = topic.known.bytesPerOffset();
+    }
+
+    /// Returns the number of rows, which is 0 only when no piece is left.
+    int fill(Queue<OffsetRange> pieces, DuckDBDataChunkWriter chunk) {
+        int capacity = (int) chunk.capacity();
+        rows.begin(chunk);
+        while (rows.count() == 0) {
+            if (cursor == null) cursor = fetch(pieces);
+            if (cursor == null) return 0;
+            long start = position;
+            if (!copy(cursor, capacity)) {
+                position = cursor.nextOffset();
+                cursor = null;
+            }
+            counters.offsetsDone.addAndGet(position - start);
+        }
+        counters.logRecords.addAndGet(rows.count());
+        return rows.finish(piece.before(position));
+    }
+
+    /// Returns false at the end of the response.
+    private boolean copy(RecordCursor records, int capacity) {
+        while (records.next()) {
+            rows.add(records);
+            if (rows.count() == capacity || rows.textBytes() > MAX_CHUNK_TEXT_BYTES) {
+                position = records.offset() + 1;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private @Nullable RecordCursor fetch(Queue<OffsetRange> pieces) {
+        if (position >= piece.end()) {
+            OffsetRange next = pieces.poll();
+            if (next == null) return null;
+            piece = next;
+            position = next.start();
+        }
+        // A broker returns whatever follows the range too, up to the limit.
+        long neededBytes = (long) ((double) (piece.end() - position) * bytesPerOffset * 1.02);
+        RecordCursor records = topic.reads.read(topic.topic, piece.from(position), Math.min(fetchBytes, neededBytes));
+        bytesPerOffset = (double) records.sizeBytes() / Math.max(1, records.fetchedOffsets());
+        fetchBytes = Math.min(2 * fetchBytes, MAX_FETCH_BYTES);
+        return records;
+    }
+
+    @Override
+    public void close() {
+        cursor = null;
+    }
+}
