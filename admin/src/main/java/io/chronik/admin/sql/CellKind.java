@@ -15,8 +15,11 @@ public enum CellKind {
 
     public static CellKind of(SqlColumn column) {
         String type = column.type();
-        if (type.equals("JSON") || type.endsWith("]") || type.startsWith("STRUCT") || type.startsWith("MAP("))
-            return JSON;
+        if (type.equals("JSON")
+                || type.endsWith("]")
+                || type.startsWith("STRUCT")
+                || type.startsWith("MAP(")
+                || type.startsWith("TUPLE")) return JSON;
         if (type.equals("BOOLEAN")) return BOOLEAN;
         return NUMERIC.matcher(type).matches() ? NUMBER : TEXT;
     }

@@ -1,0 +1,157 @@
+package io.chronik.sql.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.prune.Pruning;
+import io.chronik.sql.syntax.QueryRejected;
+import io.chronik.sql.syntax.Rewrite;
+import io.chronik.sql.syntax.SqlNames;
+import io.chronik.sql.syntax.StatementText;
+import io.chronik.sql.syntax.SyntaxNode;
+import io.chronik.sql.syntax.TableReferences;
+import io.chronik.sql.table.ScanBounds;
+import io.chronik.sql.table.TableColumn;
+import io.chronik.sql.table.TopicTables;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
+/// Opens the topics that a statement names, and creates a pruned view for each use of one.
+final class QueryBinder {
+    private static final int MAX_USES = 1_000;
+    private static final int MAX_LISTED_PARTITIONS = 32;
+
+    private final QueryDatabase database;
+    private final StatementText text;
+    private final SyntaxNode statement;
+    private final TableReferences references;
+    private final QueryParameters parameters;
+    private final TopicCatalog catalog;
+    private final Map<TableReferences.Use, TopicNames.Target> targets = new LinkedHashMap<>();
+
+    QueryBinder(QueryDatabase database, TopicSource source, TopicTables tables, StatementText text, SqlQuery query)
+            throws SQLException, IOException {
+        this.database = database;
+        this.text = text;
+        statement = database.parse(text);
+        references = new TableReferences(statement);
+        if (references.uses().size() > MAX_USES)
+            throw QueryRejected.notSupported("a query can name tables at most " + MAX_USES + " times");
+        parameters = new QueryParameters(statement, query.parameters(), query.output() != SqlQuery.Output.COLUMNS);
+        catalog = new TopicCatalog(source, tables, database);
+        TopicNames names = new TopicNames(source, tables);
+        for (TableReferences.Use use : references.uses())
+            targets.put(use, names.resolve(use.table().path()));
+    }
+
+    /// Starts the transaction in which the query must run, because its `now()` has set the bounds. Rolling it back
+    /// removes the views.
+    /// With `hasAllColumns`, views have columns that the query does not name, so that errors can suggest them.
+    BoundQuery bind(boolean hasAllColumns) throws SQLException, IOException {
+        Map<SyntaxNode, Predicate<String>> mentioned = new HashMap<>();
+        Map<SyntaxNode, List<TableColumn>> columns = new HashMap<>();
+        targets.forEach((use, target) -> {
+            if (!(target instanceof TopicNames.OfTopic topic)) return;
+            Optional<Set<String>> names = hasAllColumns ? Optional.empty() : references.columnsOf(use);
+            Predicate<String> isMentioned =
+                    name -> names.isEmpty() || names.get().contains(SqlNames.fold(name));
+            mentioned.put(use.table(), isMentioned);
+            columns.put(
+                    use.table(),
+                    topic.table().columns().stream()
+                            .filter(column -> isMentioned.test(column.name()))
+                            .toList());
+        });
+        database.execute("BEGIN");
+        Map<SyntaxNode, ScanBounds> bounds =
+                Pruning.boundsOf(statement, references, new PruningFacts(database, parameters, columns));
+        Map<SyntaxNode, String> schemas = new LinkedHashMap<>();
+        List<String> scans = new ArrayList<>();
+        for (var entry : targets.entrySet()) {
+            SyntaxNode table = entry.getKey().table();
+            String schema = BoundQuery.SCHEMA_PREFIX + schemas.size();
+            schemas.put(table, schema);
+            database.execute("CREATE SCHEMA " + schema);
+            ScanBounds needed = bounds.getOrDefault(table, ScanBounds.ALL);
+            String select = switch (entry.getValue()) {
+                case TopicNames.OfCatalog listing -> catalog.select(listing.view(), entry.getKey(), schema);
+                case TopicNames.OfTopic topic -> topic.select(needed, requireNonNull(mentioned.get(table)));
+            };
+            if (entry.getValue() instanceof TopicNames.OfTopic topic)
+                scans.add((topic.isLatest() ? "latest." : "")
+                        + describe(topic.table().topic(), needed));
+            database.execute(
+                    "CREATE VIEW " + schema + "." + SqlNames.quoted(table.path().getLast()) + " AS " + select);
+        }
+        Rewrite rewrite = rewrite(schemas);
+        return new BoundQuery(checked("(" + rewrite.text() + "\n)"), rewrite, parameters, scans);
+    }
+
+    private Rewrite rewrite(Map<SyntaxNode, String> schemas) {
+        Rewrite rewrite = new Rewrite(text);
+        rewrite.moveTables(schemas);
+        parameters.rewrite(rewrite);
+        for (SyntaxNode node : statement.all()) {
+            List<String> names = node.columnNames();
+            if (names.size() > 2 && TopicNames.isSchema(names.getFirst()) && isTable(names.getFirst(), names.get(1)))
+                rewrite.dropQualifier(node, 1);
+        }
+        return rewrite;
+    }
+
+    /// Whether `schema.name.column` refers to a table, and not to a struct of a table with the alias `schema`.
+    private boolean isTable(String schema, String name) {
+        return targets.keySet().stream()
+                        .anyMatch(
+                                use -> !use.table().has("alias") && use.alias().equals(name))
+                && statement.all().stream()
+                        .noneMatch(node -> TableReferences.aliasOf(node).equals(schema));
+    }
+
+    /// Parses the text that will run, so that a mistake in the rewrite cannot let anything through.
+    private String checked(String sql) throws SQLException, IOException {
+        SyntaxNode rewritten = database.parse(new StatementText("SELECT * FROM " + sql));
+        for (TableReferences.Use use : new TableReferences(rewritten).uses()) {
+            List<String> path = use.table().path();
+            if (path.size() != 2 || !path.getFirst().matches(BoundQuery.SCHEMA_PREFIX + "\\d+"))
+                throw QueryRejected.notSupported("cannot use the table " + String.join(".", path) + " in this place");
+        }
+        return sql;
+    }
+
+    private static String describe(SourceTopic topic, ScanBounds bounds) {
+        List<Integer> partitions =
+                topic.partitions().stream().filter(bounds.partitions()::test).toList();
+        String which = partitions.size() == topic.partitionCount()
+                ? "all partitions"
+                : partitions.size() > MAX_LISTED_PARTITIONS
+                        ? partitions.size() + " partitions"
+                        : "partitions " + partitions;
+        return topic.name() + ": " + which
+                + describe("offsets", bounds.offsets(), Long::toString)
+                + describe(
+                        "timestamps",
+                        bounds.timestamps(),
+                        ms -> Instant.ofEpochMilli(ms).toString());
+    }
+
+    private static String describe(String axis, ScanBounds.Interval interval, LongFunction<String> format) {
+        if (interval.isEmpty()) return ", no " + axis;
+        if (interval.equals(ScanBounds.Interval.ALL)) return ", all " + axis;
+        return ", " + axis
+                + (interval.first() == Long.MIN_VALUE ? "" : " from " + format.apply(interval.first()))
+                + (interval.last() == Long.MAX_VALUE ? "" : " through " + format.apply(interval.last()));
+    }
+}

@@ -1,0 +1,97 @@
+package io.chronik.sql.engine;
+
+import io.chronik.admin.sql.SqlError;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.syntax.QueryRejected;
+import io.chronik.sql.syntax.Rewrite;
+import io.chronik.sql.syntax.SqlNames;
+import io.chronik.sql.syntax.SyntaxNode;
+import java.sql.ParameterMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The parameters of a statement. Their values are bound, and never become part of its text.
+final class QueryParameters {
+    private static final Pattern TYPE =
+            Pattern.compile("[A-Za-z][\\w ]{0,40}(\\(\\d{1,2}(, ?\\d{1,2})?\\))?(\\[\\]){0,4}");
+    private static final int MAX_NUMBER = 65_535;
+
+    private final List<SyntaxNode> nodes;
+    /// The numbers that the statement uses, in order. DuckDB allows no gaps, so it gets their positions instead.
+    private final List<Integer> numbers;
+    private final List<SqlQuery.Argument> arguments;
+
+    /// @param needsValues false if the statement is only described
+    QueryParameters(SyntaxNode statement, List<SqlQuery.Argument> given, boolean needsValues) {
+        nodes = statement.all().stream()
+                .filter(node -> node.expressionClass().equals("PARAMETER"))
+                .toList();
+        numbers = nodes.stream()
+                .map(node -> numberOf(node.text("identifier")))
+                .distinct()
+                .sorted()
+                .toList();
+        arguments = new ArrayList<>(given);
+        int count = numbers.isEmpty() ? 0 : numbers.getLast();
+        if (needsValues && count > given.size()) throw invalid("there is no value for the parameter $" + count);
+        while (arguments.size() < count) arguments.add(new SqlQuery.Argument(Optional.empty(), Optional.empty()));
+        for (SqlQuery.Argument argument : arguments) {
+            if (!argument.type().map(type -> TYPE.matcher(type).matches()).orElse(true))
+                throw invalid("a parameter cannot have the type "
+                        + EngineErrors.shortened(argument.type().orElseThrow()));
+        }
+    }
+
+    private static int numberOf(String identifier) {
+        int number = identifier.matches("\\d{1,5}") ? Integer.parseInt(identifier) : 0;
+        if (number < 1 || number > MAX_NUMBER)
+            throw invalid("parameters are written as $1 to $" + MAX_NUMBER + " or as ?, not as $"
+                    + EngineErrors.shortened(identifier));
+        return number;
+    }
+
+    private static QueryRejected invalid(String message) {
+        return new QueryRejected(SqlError.Kind.INVALID, message);
+    }
+
+    void rewrite(Rewrite rewrite) {
+        for (SyntaxNode node : nodes) {
+            int number = numberOf(node.text("identifier"));
+            rewrite.replaceParameter(node, typed("$" + (Collections.binarySearch(numbers, number) + 1), number));
+        }
+    }
+
+    private String typed(String value, int number) {
+        return arguments
+                .get(number - 1)
+                .type()
+                .map(type -> "CAST(" + value + " AS " + type + ")")
+                .orElse(value);
+    }
+
+    /// For the rewritten statement.
+    List<Optional<String>> values() {
+        return numbers.stream().map(number -> arguments.get(number - 1).text()).toList();
+    }
+
+    /// The value as SQL, for pruning.
+    Optional<String> literal(String identifier) {
+        int number = numberOf(identifier);
+        return arguments.get(number - 1).text().map(text -> typed(SqlNames.literal(text), number));
+    }
+
+    /// The type of each of the user's parameters.
+    List<String> types(ParameterMetaData inferred) throws SQLException {
+        List<String> types = new ArrayList<>();
+        for (int number = 1; number <= arguments.size(); number++) {
+            int position = Collections.binarySearch(numbers, number) + 1;
+            String type = position < 1 ? "INVALID" : inferred.getParameterTypeName(position);
+            types.add(arguments.get(number - 1).type().orElse(type.equals("INVALID") ? "UNKNOWN" : type));
+        }
+        return types;
+    }
+}

@@ -1,0 +1,90 @@
+package io.chronik.sql.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.sql.SqlError;
+import io.chronik.admin.sql.SqlPage;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.copies.query.QueryCopies;
+import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.protocol.RunningQuery;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Runs queries in this process, as a child does.
+public record TestEngine(TopicSource source, Path temporary, QueryLimits limits) {
+    /// All pages of a query.
+    public record Result(List<SqlPage> pages) {
+        public SqlPage last() {
+            return pages.getLast();
+        }
+
+        public List<List<@Nullable String>> rows() {
+            assertThat(last().error()).isEmpty();
+            return pages.stream().flatMap(page -> page.rows().stream()).toList();
+        }
+
+        /// Each row as its cells with `|` between them.
+        public List<String> lines() {
+            return rows().stream()
+                    .map(row -> row.stream().map(String::valueOf).collect(Collectors.joining("|")))
+                    .toList();
+        }
+
+        public SqlError error() {
+            return last().error().orElseThrow(() -> new AssertionError("the query returned " + lines()));
+        }
+
+        public static Result of(RunningQuery query) {
+            try (query) {
+                List<SqlPage> pages = new ArrayList<>();
+                do pages.add(query.next(Duration.ofMillis(100)));
+                while (!pages.getLast().isLast());
+                return new Result(pages);
+            }
+        }
+    }
+
+    public TestEngine(TopicSource source, Path temporary) {
+        this(source, temporary, new QueryLimits(2, 256 << 20, 256 << 20));
+    }
+
+    public RunningQuery start(SqlQuery query) {
+        try {
+            var copies = new QueryCopies(temporary.resolve("sql"), temporary, _ -> {
+                throw new Failure("there are no copies");
+            });
+            return new EngineQuery(new QueryDatabase(), new QueryInputs(source, copies), query, limits, temporary);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public Result run(SqlQuery query) {
+        return Result.of(start(query));
+    }
+
+    public Result run(String text) {
+        return run(SqlQuery.of(text));
+    }
+
+    public List<String> lines(String text) {
+        return run(text).lines();
+    }
+
+    static SqlQuery query(String text, SqlQuery.Output output, SqlQuery.Argument... arguments) {
+        return new SqlQuery(text, List.of(arguments), output, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    static SqlQuery.Argument untyped(String text) {
+        return new SqlQuery.Argument(Optional.empty(), Optional.of(text));
+    }
+}
