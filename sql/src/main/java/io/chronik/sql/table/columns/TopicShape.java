@@ -1,6 +1,8 @@
 package io.chronik.sql.table.columns;
 
 import io.chronik.schemas.DataType;
+import io.chronik.schemas.DataType.ListOf;
+import io.chronik.schemas.DataType.MapOf;
 import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
 import io.chronik.schemas.DataType.Struct;
@@ -47,6 +49,24 @@ public final class TopicShape {
             columns.add(ScanColumn.of("value", ScanColumn.Origin.WHOLE_VALUE, type));
         }
         return columns;
+    }
+
+    /// How many columns and fields of structs have this name, in any case, and a known type.
+    public synchronized int typedPlaces(String name) {
+        return typedPlaces(type(), name);
+    }
+
+    private static int typedPlaces(DataType type, String name) {
+        return switch (type) {
+            case ListOf list -> typedPlaces(list.element(), name);
+            case MapOf map -> typedPlaces(map.value(), name);
+            case Struct struct ->
+                struct.members().stream()
+                        .mapToInt(member -> typedPlaces(member.type(), name)
+                                + (member.name().equalsIgnoreCase(name) && member.type() != Scalar.UNKNOWN ? 1 : 0))
+                        .sum();
+            default -> 0;
+        };
     }
 
     /// Tells the user if some fields are not columns.

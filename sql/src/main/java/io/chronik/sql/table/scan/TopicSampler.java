@@ -35,6 +35,7 @@ final class TopicSampler {
     private final RecordJson json;
     private long bytesRead;
     private int matches;
+    private int placesBefore;
 
     TopicSampler(LogReads reads, SourceTopic topic, TopicSchemas schemas, TopicKnowledge known) {
         this.reads = reads;
@@ -57,6 +58,7 @@ final class TopicSampler {
     /// Reads the newest records first, and adds those that may have this field.
     void search(List<OffsetRange> ranges, String field, long maxBytes) {
         Pattern name = Pattern.compile('"' + Pattern.quote(field) + "\"\\s*:", Pattern.CASE_INSENSITIVE);
+        placesBefore = known.shape.typedPlaces(field);
         Deque<OffsetRange> pending = new ArrayDeque<>(ranges);
         double bytesPerOffset = Math.max(1, known.bytesPerOffset());
         long stepBytes = MIN_BYTES;
@@ -78,10 +80,10 @@ final class TopicSampler {
         if (cursor.valueLength() < 0 || !json.read(cursor)) return;
         declareSchema();
         String text = new String(json.array(), json.start(), json.end() - json.start(), StandardCharsets.UTF_8);
-        if (matches < MAX_MATCHES && name.matcher(text).find()) {
-            matches++;
-            add(cursor, field);
-        }
+        if (matches >= MAX_MATCHES || !name.matcher(text).find()) return;
+        add(cursor, field);
+        // The name can be null here, or in a place that has no columns, such as a string or a JSON column.
+        if (known.shape.typedPlaces(field) > placesBefore) matches++;
     }
 
     private void readAll(List<OffsetRange> ranges) {
