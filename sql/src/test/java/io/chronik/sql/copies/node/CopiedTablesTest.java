@@ -1,0 +1,223 @@
+package io.chronik.sql.copies.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.copies.child.ParquetWriter;
+import io.chronik.sql.copies.disk.ParquetSql;
+import io.chronik.sql.copies.disk.TopicFiles;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.query.CopiesRequest;
+import io.chronik.sql.copies.query.QueryCopies;
+import io.chronik.sql.table.ScanBounds;
+import io.chronik.sql.table.TableCopies;
+import io.chronik.sql.table.TopicTable;
+import io.chronik.sql.table.TopicTables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Real Parquet files, read by DuckDB, give the same rows and counts as the log.
+class CopiedTablesTest {
+    @TempDir
+    Path directory;
+
+    private final MemoryTopics topics = new MemoryTopics();
+    private final SourceTopic topic = topics.create("orders", 2);
+    private TopicCopier copier;
+    private long nowMs;
+
+    private record Answer(List<String> rows, long undecodable, long mismatched) {}
+
+    private record Outcome(Answer answer, long parquetRecords) {}
+
+    @BeforeEach
+    void startCopier() throws IOException {
+        Leadership leadership = new Leadership() {
+            @Override
+            public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
+                var epochs = List.of(new LeaderLog.EpochStart(0, 0));
+                return topics.ranges(topic, partitions).stream()
+                        .collect(Collectors.toMap(
+                                OffsetRange::partition,
+                                all -> new LeaderLog(
+                                        all.partition(), 0, all.start(), all.end(), all.end(), all.end(), -1, epochs)));
+            }
+
+            @Override
+            public boolean isLocal(Uuid topicId, LeaderLog log) {
+                return true;
+            }
+        };
+        CopyWriter writer = (source, range, maxBytes, path) ->
+                new ParquetWriter(topics, Long.MAX_VALUE).write(source, range, maxBytes, path);
+        copier = new TopicCopier(
+                new CopyContext(
+                        leadership, writer, Optional.empty(), () -> nowMs, 10, 1 << 20, new CopyContext.Counters()),
+                directory,
+                topic);
+    }
+
+    @Test
+    void rowsAndCountsAreThoseOfTheLogForAnyRecordsAndBounds() throws Exception {
+        for (int seed = 0; seed < Integer.getInteger("copies.scale", 1); seed++) {
+            Random random = new Random(seed);
+            long fromCopies = 0;
+            for (int step = 0; step < 4; step++) {
+                for (int i = 0; i < 40; i++)
+                    topics.append(
+                            "orders",
+                            i % 2,
+                            1_000 + i,
+                            i % 9 == 0 ? null : "k" + random.nextInt(20),
+                            value(random, step));
+                if (step != 2) catchUp();
+                OffsetRange first = topics.ranges(topic, List.of(0)).getFirst();
+                topics.deleteBefore("orders", 0, first.start() + random.nextInt(8));
+                long from = random.nextLong(first.end());
+                var part = new ScanBounds(_ -> true, new ScanBounds.Interval(from, from + 25), ScanBounds.Interval.ALL);
+                fromCopies += assertSame(table -> table.select(ScanBounds.ALL, _ -> true));
+                fromCopies += assertSame(table -> partOrLatest(table, part, from));
+            }
+            assertThat(fromCopies).isPositive();
+        }
+    }
+
+    @Test
+    void filesEndAtTheirSizeLimitAndAreRewrittenForANewColumn() throws Exception {
+        // Given
+        for (int i = 0; i < 3; i++) topics.append("orders", 0, i, "k", "{\"text\":\"" + "x".repeat(2_500_000) + "\"}");
+        topics.append("orders", 1, 0, "k", "{\"text\":\"\"}");
+        catchUp();
+        assertThat(copier.find(topics.ranges(topic, List.of(0)))).hasSizeGreaterThan(1);
+
+        // When
+        topics.append("orders", 1, 5, "k", "{\"text\":\"\",\"added\":1}");
+        Function<TopicTable, String> added = table -> table.select(ScanBounds.ALL, "added"::equals);
+        assertThat(assertSame(added)).isZero();
+        catchUp();
+
+        // Then
+        assertThat(assertSame(added)).isEqualTo(5);
+    }
+
+    @Test
+    void aQueryKeepsItsFilesWhenTheNodeDeletesThemAndLeavesNothingBehind() throws Exception {
+        topics.append("orders", 0, 1, "k", "{\"n\":7}");
+        catchUp();
+        Path links;
+        try (QueryCopies copies = copies();
+                DuckDBConnection connection = connect()) {
+            TopicTable table =
+                    new TopicTables(connection, topics, copies).open("orders").orElseThrow();
+            String sql = table.select(ScanBounds.ALL, "n"::equals);
+            links = copies.directory();
+            TopicFiles.deleteCopies(TopicFiles.directory(directory, topic.id()));
+
+            assertThat(sql).contains(links.toString());
+            assertThat(rows(connection, sql)).singleElement().asString().contains("'n': 7");
+        }
+        assertThat(links).doesNotExist();
+    }
+
+    @Test
+    void aTimeOfDayIsStoredAsText() {
+        assertThat(ParquetSql.storedType(
+                        "STRUCT(\"TIME\" TIME, \"a\"\" TIME\" TIME[], \"b\" TIMESTAMP WITH TIME ZONE)"))
+                .isEqualTo("STRUCT(\"TIME\" VARCHAR, \"a\"\" TIME\" VARCHAR[], \"b\" TIMESTAMP WITH TIME ZONE)");
+    }
+
+    private static String partOrLatest(TopicTable table, ScanBounds bounds, long choice) {
+        return choice % 2 == 0
+                ? "SELECT * FROM (" + table.select(bounds, "amount"::equals) + ") WHERE _offset BETWEEN "
+                        + bounds.offsets().first() + " AND " + bounds.offsets().last()
+                : table.selectLatest(ScanBounds.ALL, _ -> true);
+    }
+
+    private static @Nullable String value(Random random, int step) {
+        return switch (random.nextInt(30)) {
+            case 0 -> null;
+            case 1 -> "not json";
+            case 2 -> "{\"amount\":" + (step == 3 ? "1.5" : "2") + ",\"tags\":\"none\"}";
+            default ->
+                "{\"amount\":" + random.nextInt(100) + ",\"at\":\"2026-01-02T03:04:05Z\",\"tags\":[\"a\",null],"
+                        + "\"who\":{\"name\":\"O'Né\",\"age\":" + random.nextInt(9) + "}"
+                        + (step > 0 ? ",\"it's \\\"new\\\"\":true}" : "}");
+        };
+    }
+
+    private void catchUp() throws IOException {
+        for (int rounds = 0; rounds == 0 || !copier.status(copier.lastLogs(), 2).caughtUp(); rounds++) {
+            assertThat(rounds).isLessThan(100);
+            nowMs += 60_000;
+            copier.round(topic, () -> true);
+            assertThat(copier.problems(0)).isEmpty();
+        }
+    }
+
+    /// Returns how many records came from copies.
+    private long assertSame(Function<TopicTable, String> select) throws SQLException {
+        try (QueryCopies copies = copies()) {
+            Outcome copied = run(copies, select);
+            assertThat(copied.answer()).isEqualTo(run(TableCopies.NONE, select).answer());
+            return copied.parquetRecords();
+        }
+    }
+
+    private Outcome run(TableCopies copies, Function<TopicTable, String> select) throws SQLException {
+        try (DuckDBConnection connection = connect()) {
+            TopicTables tables = new TopicTables(connection, topics, copies);
+            TopicTable table = tables.open("orders").orElseThrow();
+            List<String> rows;
+            do rows = rows(connection, select.apply(table));
+            while (tables.widenColumns());
+            SqlStats stats = tables.stats(0);
+            SqlStats.Topic counts = stats.topics().getFirst();
+            return new Outcome(
+                    new Answer(rows, counts.undecodableRecords(), counts.mismatchedValues()), stats.parquetRecords());
+        }
+    }
+
+    private QueryCopies copies() {
+        return new QueryCopies(directory, directory, request -> {
+            if (request instanceof CopiesRequest.FindCopies find)
+                return new CopiesRequest.Found(copier.find(find.ranges()));
+            copier.doubtColumns();
+            return CopiesRequest.Found.NONE;
+        });
+    }
+
+    private static DuckDBConnection connect() throws SQLException {
+        return (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:");
+    }
+
+    private static List<String> rows(DuckDBConnection connection, String select) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet result =
+                        statement.executeQuery("SELECT t::VARCHAR || typeof(t) FROM (" + select + ") t ORDER BY 1")) {
+            while (result.next()) rows.add(result.getString(1));
+        }
+        return rows;
+    }
+}
