@@ -179,7 +179,7 @@ final class LogTable implements TopicTable {
     }
 
     /// All partitions are sampled, so that the columns do not depend on the conditions. But a partition that is
-    /// unavailable does not fail a query that excludes it.
+    /// unavailable is left out if the first call does not need it.
     private SampledTopic sample(IntPredicate isNeeded) {
         SampledTopic sample = sampled;
         List<Integer> needed =

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real nodes with a directory as their object store. `-Dcopies.nodes=3` adds a failover.
+/// Real nodes with a directory as their object store. `-Dcopies.nodes=1` adds compaction, and `3` a failover too.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopiesClusterTest {
     private static final int NODES = Integer.getInteger("copies.nodes", 1);
@@ -128,6 +128,7 @@ class CopiesClusterTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "copies.nodes", matches = "1|3")
     void copiesFollowCompactionAndATopicThatIsCreatedAgain() throws Exception {
         // Given
         cluster.createTopic(

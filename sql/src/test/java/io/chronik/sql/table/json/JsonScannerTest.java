@@ -1,0 +1,65 @@
+package io.chronik.sql.table.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class JsonScannerTest {
+    private static final JsonFactory JACKSON = new JsonFactory();
+    private static final byte[] SYNTAX = "{}[]\",:\\u0123456789.eE+- \n\ttfn".getBytes(UTF_8);
+    private static final List<String> SEEDS = List.of(
+            "{\"a\":[1,-0.5e+3,true,false,null],\"b\\u00e9\" : {\"c\":\"é€😀 and a longer text\\n\\\"\"}}",
+            " [[],{},\"\",0] ",
+            "-9223372036854775808",
+            "12345.678",
+            "\"\\ud83d\\ude00\\/\"");
+
+    @Test
+    void acceptsExactlyWhatJacksonAcceptsAndReadsTheSameNumbers() {
+        Random random = new Random(1);
+        for (int round = 0; round < 20_000 * Integer.getInteger("corruption.scale", 1); round++) {
+            byte[] seed = SEEDS.get(random.nextInt(SEEDS.size())).getBytes(UTF_8);
+            for (int edits = random.nextInt(3); edits > 0; edits--) {
+                seed[random.nextInt(seed.length)] =
+                        random.nextInt(4) == 0 ? (byte) random.nextInt() : SYNTAX[random.nextInt(SYNTAX.length)];
+            }
+            // The bytes after a cut stay in the array, as the next record does in a batch.
+            int end = random.nextInt(4) == 0 ? random.nextInt(seed.length) : seed.length;
+            check(seed, end);
+        }
+    }
+
+    private static void check(byte[] in, int end) {
+        String text = new String(in, 0, end, UTF_8);
+        int start = JsonScanner.space(in, 0, end);
+        int valueEnd = JsonScanner.value(in, start, end);
+        boolean isValid = valueEnd >= 0 && JsonScanner.space(in, valueEnd, end) == end;
+        assertThat(isValid).as(text).isEqualTo(isValidForJackson(in, end));
+        if (!isValid || in[start] == '"' || in[start] > '9') return;
+        assertThat(JsonNumbers.toDouble(in, start, valueEnd)).as(text).isEqualTo(Double.parseDouble(text));
+        if (!JsonNumbers.isInteger(in, start, valueEnd)) return;
+        assertThat(JsonNumbers.isLong(in, start, valueEnd))
+                .as(text)
+                .isEqualTo(new BigInteger(text.trim()).bitLength() < 64);
+    }
+
+    /// Jackson's own UTF-8 decoder is lenient, so the JDK's decodes first.
+    private static boolean isValidForJackson(byte[] in, int end) {
+        try (JsonParser parser = JACKSON.createParser(
+                UTF_8.newDecoder().decode(ByteBuffer.wrap(in, 0, end)).toString())) {
+            if (parser.nextToken() == null) return false;
+            parser.skipChildren();
+            return parser.nextToken() == null;
+        } catch (IOException invalid) {
+            return false;
+        }
+    }
+}
