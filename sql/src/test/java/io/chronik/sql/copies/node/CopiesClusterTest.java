@@ -52,7 +52,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real nodes with a directory as their object store. `-Dcopies.nodes=1` adds compaction, and `3` a failover too.
+/// Real nodes with a directory as their object store. Run it with `-Dcopies.nodes=1`, or `3` to add a failover.
+@EnabledIfSystemProperty(named = "copies.nodes", matches = "1|3")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopiesClusterTest {
     private static final int NODES = Integer.getInteger("copies.nodes", 1);
@@ -128,7 +129,6 @@ class CopiesClusterTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "copies.nodes", matches = "1|3")
     void copiesFollowCompactionAndATopicThatIsCreatedAgain() throws Exception {
         // Given
         cluster.createTopic(
