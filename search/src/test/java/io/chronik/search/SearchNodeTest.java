@@ -279,7 +279,7 @@ class SearchNodeTest {
         cluster.nodes.createTopic("large", 1, ENABLED);
         cluster.produce("large", "word ".repeat(3_000));
         var entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow"));
-        var quota = new ClientQuotaAlteration(entity, List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 1e6)));
+        var quota = new ClientQuotaAlteration(entity, List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 5e3)));
         AdminResults.await(
                 cluster.nodes.admin().alterClientQuotas(List.of(quota)).all());
         Map<String, Object> properties = cluster.nodes.properties();
@@ -291,7 +291,7 @@ class SearchNodeTest {
                 assertThat(client.send(SearchRequest.EXTENSION, new SearchRequest.Search(List.of("large"), ""))
                                 .toString())
                         .contains("word word");
-                assertThat(http.get("/metrics").text()).containsPattern("(?m)^\\S*byte_rate\\{.*\"slow\".*} [1-9]");
+                assertThat(http.get("/metrics").text()).containsPattern("(?m)^chronik_throttles_total\\{.*} [1-9]");
             });
             assertThat(client.send(SearchRequest.EXTENSION, new SearchRequest.Status())
                             .toString())

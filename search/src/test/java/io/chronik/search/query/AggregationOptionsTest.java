@@ -11,7 +11,7 @@ class AggregationOptionsTest {
     private static final IndexedTopics TOPICS = QueriesTest.orders();
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             'terms':{'field':'amount'} # /buckets # [{'key':10.0,'doc_count':1},{'key':10.5,'doc_count':1},{'key':'unknown','doc_count':1}]
             'terms':{'field':'paid','size':1} # /buckets # [{'key':0,'key_as_string':'false','doc_count':1}]
             'terms':{'field':'id','order':{'_key':'desc'}} # /buckets/0/key # 9007199254740993

@@ -35,7 +35,7 @@ class QueriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             {'match_all':{}} # k1 k2 k3 k4
             {'match_none':{}} #
             {'match':{'note':'CARDS shipping'}} # k1 k2 k3
@@ -112,7 +112,7 @@ class QueriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', textBlock = """
             4711 # k1
             where is order 4711? # k1
             * # k1 k2 k3 k4
@@ -143,7 +143,7 @@ class QueriesTest {
             paid:false # k2
             country.keyword:IT # k2
             ref:"ORD-12" # k2
-            card\\:twice # k1 k2 k4
+            card\\/twice # k1 k2 k4
             """)
     void queryStringMatches(String text, String expected) {
         var body = Map.of("sort", "_key", "query", Map.of("query_string", Map.of("query", text)));
@@ -152,7 +152,7 @@ class QueriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             { # not valid JSON at line 1
             [] # [request] must be an object
             {'size':1,'size':2} # Duplicate field

@@ -77,7 +77,7 @@ final class KeywordColumn extends Column {
             needed.add(new FixedBitSet(Math.toIntExact(strings.getValueCount())));
         }
         if (needed.stream().allMatch(ords -> ords.length() <= FEW_STRINGS)) {
-            needed.forEach(ords -> ords.set(0, ords.length()));
+            needed.stream().filter(ords -> ords.length() > 0).forEach(ords -> ords.set(0, ords.length()));
         } else {
             scan(matches.get(), Optional.empty(), segment -> {
                 FixedBitSet ords = needed.get(segment.ord);
