@@ -94,8 +94,7 @@ final class SqlNode implements AutoCloseable {
         return ProcessHandle.of(process.pid())
                 .orElseThrow()
                 .children()
-                .filter(child -> child.info().arguments().map(List::of).orElse(List.of()).stream()
-                        .anyMatch(argument -> argument.startsWith("-Djava.library.path=")))
+                .filter(child -> child.info().commandLine().orElse("").contains("-Djava.library.path="))
                 .toList();
     }
 

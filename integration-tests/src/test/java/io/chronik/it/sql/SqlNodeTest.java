@@ -108,7 +108,7 @@ class SqlNodeTest {
             SqlClient.Result running = started(first, ENDLESS);
             SqlClient.Result queued = started(second, COUNT);
 
-            node.children().forEach(ProcessHandle::destroyForcibly);
+            assertThat(node.children()).singleElement().matches(ProcessHandle::destroyForcibly);
 
             assertThat(Outcome.read(running).failure(Kind.ENGINE)).contains("killed by signal 9");
             assertThat(Outcome.read(queued).rows()).containsExactly("3");
@@ -263,7 +263,8 @@ class SqlNodeTest {
         // Without an init process that collects it, an orphan stays as a zombie, which has no command line.
         assertThat(children).isNotEmpty();
         eventually(() -> assertThat(children)
-                .noneMatch(child -> child.isAlive() && child.info().arguments().isPresent()));
+                .noneMatch(
+                        child -> child.isAlive() && child.info().commandLine().isPresent()));
     }
 
     @Test
