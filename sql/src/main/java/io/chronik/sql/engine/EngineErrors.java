@@ -61,6 +61,11 @@ final class EngineErrors {
         return key.find() ? Optional.of(key.group(1)) : Optional.empty();
     }
 
+    /// Whether a function or a comparison does not accept text.
+    boolean rejectsText() {
+        return type.equals("Binder") && message.contains("VARCHAR");
+    }
+
     /// Whether a damaged Parquet file could be the cause.
     boolean mayBeFromFile() {
         return !Set.of("Binder", "Catalog", "Parser", "Conversion", "Out of Range", "Out of Memory", "INTERRUPT")

@@ -113,7 +113,7 @@ final class QueryExecution {
                         && searched.add(field.get())
                         && opened.findField(field.get())) {
                     hasAllColumns = false;
-                } else {
+                } else if (hasSent || !error.rejectsText() || !opened.findTypes()) {
                     if (error.mayBeFromFile() && !isInterrupted) inputs.copies().suspect();
                     return Optional.of(error.error(limits, requireNonNull(directory.getParent()), reader::placeOf));
                 }

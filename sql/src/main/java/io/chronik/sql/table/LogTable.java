@@ -4,6 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.sql.SqlStats;
+import io.chronik.schemas.DataType;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.scan.LogReads;
 import io.chronik.sql.table.scan.ProblemCounter;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Plans the scans of one topic for one query, and adds up what they report.
 final class LogTable implements TopicTable {
     private static final int MAX_COLUMN_NOTES = 5;
+    private static final int MAX_TYPE_SEARCHES = 3;
 
     private final SourceTopic topic;
     private final LogReads reads;
@@ -167,6 +169,18 @@ final class LogTable implements TopicTable {
         if (sample == null || !searchedFields.add(field.toLowerCase(Locale.ROOT))) return false;
         sample.search(field);
         return !sample.shape().columns().equals(columns);
+    }
+
+    /// Searches for values of the selected columns that were always null. Returns whether the columns have changed.
+    boolean searchTypes() {
+        List<String> untyped = columns.stream()
+                .filter(column -> column.type() == DataType.Scalar.UNKNOWN && selected.contains(column))
+                .limit(MAX_TYPE_SEARCHES)
+                .map(column -> column.member().name())
+                .toList();
+        boolean isChanged = false;
+        for (String field : untyped) isChanged |= search(field);
+        return isChanged;
     }
 
     /// Prepares another run of the query.

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.duckdb.DuckDBConnection;
 
 /// The topics of one query. [#stats], [#failure] and [#cancel] are thread-safe; one thread calls the other methods.
@@ -59,8 +60,17 @@ public final class TopicTables {
     /// of this name that their samples missed. If it returns true, get the SQL texts again, and run the query
     /// again.
     public boolean findField(String name) {
+        return find(table -> table.search(name));
+    }
+
+    /// Like [#findField], for when DuckDB rejects a VARCHAR: that is also the type of a field that was always null.
+    public boolean findTypes() {
+        return find(LogTable::searchTypes);
+    }
+
+    private boolean find(Predicate<LogTable> search) {
         boolean isFound = false;
-        for (LogTable table : tables.values()) isFound |= table.search(name);
+        for (LogTable table : tables.values()) isFound |= search.test(table);
         if (isFound) tables.values().forEach(LogTable::restart);
         return isFound;
     }

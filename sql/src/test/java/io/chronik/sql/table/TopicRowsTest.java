@@ -10,6 +10,8 @@ import java.util.Arrays;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicRowsTest {
     @TempDir
@@ -26,12 +28,12 @@ class TopicRowsTest {
         topics.create("t", 1);
         for (int batch = 0; batch < 1_000; batch++) {
             SimpleRecord[] records = new SimpleRecord[20];
-            Arrays.fill(records, new SimpleRecord(1_000L, "{\"n\":1,\"s\":{\"m\":1}}".getBytes(UTF_8)));
+            Arrays.fill(records, new SimpleRecord(1_000L, "{\"n\":1,\"s\":{\"m\":1},\"z\":null}".getBytes(UTF_8)));
             if (batch == 937) records[0] = new SimpleRecord(1_000L, odd.getBytes(UTF_8));
             topics.append("t", 0, records);
         }
         assertThat(engine().lines("SELECT typeof(COLUMNS('^[^_]')) FROM t LIMIT 1"))
-                .containsExactly("BIGINT|STRUCT(m BIGINT)");
+                .containsExactly("BIGINT|STRUCT(m BIGINT)|VARCHAR");
     }
 
     @Test
@@ -47,6 +49,21 @@ class TopicRowsTest {
         assertThat(result.lines()).containsExactly("19999|7|8");
         assertThat(result.last().stats().topics().getFirst().mismatchedValues()).isEqualTo(1);
         assertThat(engine().run("SELECT missing FROM t").error().message()).contains("missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sum", "max"})
+    void aFieldThatIsNullInTheSampleGetsTheTypeOfItsValues(String aggregate) {
+        fillAround("{\"z\":10}");
+        assertThat(engine().lines("SELECT " + aggregate + "(z), typeof(min(z)) FROM t"))
+                .containsExactly("10|BIGINT");
+    }
+
+    @Test
+    void aFewNewRecordsAreSampledWhole() {
+        fillAround("{}");
+        for (int i = 0; i < 100; i++) topics.append("t", 0, 1, null, i == 37 ? "{\"added\":1}" : "{}");
+        assertThat(engine().lines("SELECT column_name FROM (DESCRIBE t)")).contains("added");
     }
 
     @Test

@@ -77,7 +77,7 @@ public final class NestedConverter {
 
     private void writeScalar(DataType type, byte[] in, int start, int end) {
         ScalarConverter.Fit fit = scalars.convert(type, in, start, end);
-        isTooWide |= fit == ScalarConverter.Fit.TOO_WIDE;
+        isTooWide |= fit == ScalarConverter.Fit.TOO_WIDE || type == Scalar.UNKNOWN;
         if (fit != ScalarConverter.Fit.FITS) writeMismatch();
         else if (SqlTypes.transport(type) == SqlTypes.Transport.VARCHAR) JsonStrings.quote(scalars.text(), out);
         else out.append(in, start, end);

@@ -51,9 +51,10 @@ final class ObservedValues {
         this.depth = depth;
     }
 
-    /// @param weight 1, or 0 for a value that only widens number and date types
+    /// @param weight 1, or 0 for a value that only widens number and date types, or types a field that was always null
     /// @param required the name of a top-level field that is taken even beyond the limits
     void add(byte[] in, int start, int end, int weight, String required) {
+        if (depth > 0 && count() == 0) weight = 1;
         switch (in[start]) {
             case 'n' -> {}
             case 't', 'f' -> booleans += weight;
@@ -123,8 +124,12 @@ final class ObservedValues {
         return hasTooManyFields;
     }
 
+    private long count() {
+        return booleans + numbers + strings + arrays + objects;
+    }
+
     DataType type() {
-        long all = booleans + numbers + strings + arrays + objects;
+        long all = count();
         if (all == 0) return Scalar.UNKNOWN;
         if (depth == 0 && objects > 0) return struct();
         long dominant = Math.ceilDiv(all * DOMINANT_PERCENT, 100);

@@ -22,7 +22,7 @@ public final class TopicShape {
         observed.add(in, start, end, 1, requiredField);
     }
 
-    /// Makes number and date types wide enough for a valid JSON value, and changes nothing else.
+    /// Makes number and date types wide enough for a valid JSON value, and types fields that were always null.
     public synchronized void widen(byte[] in, int start, int end) {
         observed.add(in, start, end, 0, "");
     }

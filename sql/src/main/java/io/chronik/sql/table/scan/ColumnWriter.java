@@ -108,7 +108,7 @@ final class ColumnWriter {
             case DOUBLE -> vector().setDouble(row, scalars.doubleValue());
             case VARCHAR -> setText(row, scalars.text());
         }
-        return false;
+        return type == DataType.Scalar.UNKNOWN;
     }
 
     private void addMismatches(RecordCursor record, int count) {

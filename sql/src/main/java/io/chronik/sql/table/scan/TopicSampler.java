@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the records from which columns are inferred. The same log always gives the same sample. Not thread-safe.
@@ -35,6 +36,7 @@ final class TopicSampler {
     private final RecordJson json;
     private long bytesRead;
     private int matches;
+    private int nullMatches;
     private int placesBefore;
 
     TopicSampler(LogReads reads, SourceTopic topic, TopicSchemas schemas, TopicKnowledge known) {
@@ -47,17 +49,21 @@ final class TopicSampler {
 
     void sample(List<OffsetRange> ranges) {
         List<OffsetRange> fresh = known.unsampled(ranges);
-        long offsets =
-                ranges.stream().mapToLong(range -> range.end() - range.start()).sum();
-        if (offsets <= SMALL_TOPIC_OFFSETS) readAll(fresh);
+        long offsets = offsetsOf(ranges);
+        double freshBytes = known.bytesPerOffset() * (double) offsetsOf(fresh);
+        if (offsets <= SMALL_TOPIC_OFFSETS || (freshBytes > 0 && freshBytes <= budgetBytes(offsets))) readAll(fresh);
         else if (!fresh.isEmpty()) probe(fresh, offsets);
         known.markSampled(fresh);
         if (offsets == 0) declareLatestSchema();
     }
 
+    private static long offsetsOf(List<OffsetRange> ranges) {
+        return ranges.stream().mapToLong(range -> range.end() - range.start()).sum();
+    }
+
     /// Reads the newest records first, and adds those that may have this field.
     void search(List<OffsetRange> ranges, String field, long maxBytes) {
-        Pattern name = Pattern.compile('"' + Pattern.quote(field) + "\"\\s*:", Pattern.CASE_INSENSITIVE);
+        Pattern name = Pattern.compile('"' + Pattern.quote(field) + "\"\\s*:\\s*(null)?", Pattern.CASE_INSENSITIVE);
         placesBefore = known.shape.typedPlaces(field);
         Deque<OffsetRange> pending = new ArrayDeque<>(ranges);
         double bytesPerOffset = Math.max(1, known.bytesPerOffset());
@@ -80,7 +86,12 @@ final class TopicSampler {
         if (cursor.valueLength() < 0 || !json.read(cursor)) return;
         declareSchema();
         String text = new String(json.array(), json.start(), json.end() - json.start(), StandardCharsets.UTF_8);
-        if (matches >= MAX_MATCHES || !name.matcher(text).find()) return;
+        if (matches >= MAX_MATCHES) return;
+        Matcher found = name.matcher(text);
+        if (!found.find()) return;
+        // Many nulls say no more than a few.
+        boolean isNull = found.group(1) != null && !found.find();
+        if (isNull && nullMatches++ >= MAX_MATCHES) return;
         add(cursor, field);
         // The name can be null here, or in a place that has no columns, such as a string or a JSON column.
         if (known.shape.typedPlaces(field) > placesBefore) matches++;
