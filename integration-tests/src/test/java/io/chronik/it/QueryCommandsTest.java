@@ -98,10 +98,10 @@ class QueryCommandsTest {
         assertThat(sql("kept/ids.csv", "-- by id\nSELECT note FROM odd WHERE id = $1", "--param", "3"))
                 .isEqualTo("note\r\nplain\r\n");
 
-        Command.Result failed = here("sql", "SELECT nothing FROM odd", "-O", file.toString());
+        Command.Result failed = here("sql", "-- wrong\nSELECT nothing FROM odd", "-O", file.toString());
 
         assertThat(failed.exitCode()).isEqualTo(1);
-        assertThat(failed.err()).startsWith("chronik: ").contains("nothing");
+        assertThat(failed.err()).startsWith("chronik: ").contains("nothing", "(line 2, column 8)");
         assertThat(file).content().contains("plain");
         assertThat(DIRECTORY.resolve("kept").toFile().list()).containsExactly("ids.csv");
         assertThat(sql("ids.parquet", "FROM odd")).startsWith("PAR1").endsWith("PAR1");

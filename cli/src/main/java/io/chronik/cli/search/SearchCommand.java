@@ -199,7 +199,11 @@ public final class SearchCommand implements Callable<Integer> {
 
     private String successful(SearchResponse.Reply reply) {
         if (reply.status() == 200) return reply.json();
-        throw new Failure(reason(reply));
+        String reason = reason(reply);
+        // The node names the setting if the topic exists and has no index.
+        if (reply.status() == 404 && reason.contains(SETTING) && topics().size() == 1)
+            throw new Failure("topic " + topic + " has no search index" + howToEnable());
+        throw new Failure(reason);
     }
 
     private String howToEnable() {

@@ -46,10 +46,10 @@ final class QueryRunner {
     ///
     /// @throws IOException if the result cannot be written; the query is then cancelled
     /// @throws Failure if the node does not respond
-    boolean run(String statement, Display display) throws IOException {
+    boolean run(ScriptStatement statement, Display display) throws IOException {
         Optional<ResultFormat> format = display.format().forPrograms();
         SqlQuery query =
-                options.query(statement, format.map(ResultFormat::output).orElse(SqlQuery.Output.ROWS));
+                options.query(statement.text(), format.map(ResultFormat::output).orElse(SqlQuery.Output.ROWS));
         ResultTable table = new ResultTable(display.screenWidth(), display.isVertical());
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
         Optional<ResultWriter> writer = format.map(chosen -> new ResultWriter(chosen, buffer));
@@ -79,7 +79,9 @@ final class QueryRunner {
             if (table.hasCutValues())
                 warn("long values were cut to fit the terminal; -x, or \\x in the shell, shows them");
             return report(
-                    page, query.output() == SqlQuery.Output.ROWS ? Counted.of(rows, "row") : ByteSize.text(bytes));
+                    statement,
+                    page,
+                    query.output() == SqlQuery.Output.ROWS ? Counted.of(rows, "row") : ByteSize.text(bytes));
         } finally {
             running = null;
             feedback.progress().clear();
@@ -118,12 +120,13 @@ final class QueryRunner {
         return text.endsWith("\n");
     }
 
-    private boolean report(SqlPage last, String outcome) {
+    private boolean report(ScriptStatement statement, SqlPage last, String outcome) {
         if (last.error().isPresent()) {
             // The line breaks stay, because a message may point at a place in the query.
             feedback.err()
                     .println("chronik: "
-                            + TerminalEscapes.text(last.error().get().message().strip()));
+                            + TerminalEscapes.text(statement.locate(
+                                    last.error().get().message().strip())));
             return false;
         }
         QueryReport.warnings(last.stats()).forEach(this::warn);

@@ -111,7 +111,7 @@ public final class SqlCommand implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         if (query == null && queryFile == null && Terminal.isInputTyped()) return shell();
-        List<String> statements = statements();
+        List<ScriptStatement> statements = statements();
         try (SqlClient client = new SqlClient(connection.clientProperties())) {
             QueryRunner runner = runner(client);
             try (StopSignal stop = new StopSignal(runner::cancel)) {
@@ -128,11 +128,11 @@ public final class SqlCommand implements Callable<Integer> {
             throw usage("Parquet cannot be shown on a terminal; pass -O FILE");
     }
 
-    private List<String> statements() {
+    private List<ScriptStatement> statements() {
         String text = query == null || query.equals("-")
                 ? QueryInput.read(queryFile == null ? QueryInput.STANDARD_INPUT : queryFile)
                 : query;
-        List<String> statements = SqlScript.of(text).statements();
+        List<ScriptStatement> statements = SqlScript.of(text).statements();
         if (statements.isEmpty()) throw usage("the query is empty");
         if (statements.size() > 1 && (format() == OutputFormat.csv || format() == OutputFormat.parquet))
             throw usage("-o " + format() + " holds one result, but there are " + statements.size() + " statements");
@@ -161,7 +161,7 @@ public final class SqlCommand implements Callable<Integer> {
                 new QueryRunner.Feedback(spec.commandLine().getErr(), progress, hasProgress || hasStats));
     }
 
-    private boolean run(QueryRunner runner, List<String> statements, StopSignal stop) {
+    private boolean run(QueryRunner runner, List<ScriptStatement> statements, StopSignal stop) {
         try (ResultFile file = outputFile == null ? null : new ResultFile(outputFile)) {
             OutputStream out = file == null ? Terminal.OUT.stream() : file.stream();
             int width = file == null && Terminal.OUT.isTerminal() ? Terminal.width() : ResultTable.UNLIMITED;

@@ -36,20 +36,20 @@ record SqlScript(String text, List<SqlScript.Token> tokens) {
     }
 
     /// Without their semicolons and the comments around them. An unclosed comment is kept, so that the node reports it.
-    List<String> statements() {
-        List<String> statements = new ArrayList<>();
+    List<ScriptStatement> statements() {
+        List<ScriptStatement> statements = new ArrayList<>();
         int start = -1;
         int end = -1;
         for (Token token : tokens) {
             if (token.kind() == Kind.SEMICOLON) {
-                if (start >= 0) statements.add(text.substring(start, end));
+                if (start >= 0) statements.add(new ScriptStatement(text, start, end));
                 start = -1;
             } else if (token.kind() != Kind.COMMENT || token.isOpen()) {
                 if (start < 0) start = token.start();
                 end = token.end();
             }
         }
-        if (start >= 0) statements.add(text.substring(start, end));
+        if (start >= 0) statements.add(new ScriptStatement(text, start, end));
         return statements;
     }
 

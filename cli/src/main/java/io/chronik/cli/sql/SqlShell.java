@@ -142,7 +142,7 @@ final class SqlShell {
     private void execute(String text, int width) throws IOException {
         lookups.clear();
         try {
-            for (String statement : SqlScript.of(text).statements()) {
+            for (ScriptStatement statement : SqlScript.of(text).statements()) {
                 if (!runner.run(statement, new QueryRunner.Display(out, format, width, isVertical))) return;
             }
         } catch (Failure e) {

@@ -17,8 +17,19 @@ class SqlScriptTest {
 
         assertThat(SqlScript.of("-- why; it's\n" + first + "; ;\nFROM u; -- done")
                         .statements())
+                .map(ScriptStatement::text)
                 .containsExactly(first, "FROM u");
         assertThat(SqlScript.of(" -- nothing\n/* here */;").statements()).isEmpty();
+    }
+
+    @Test
+    void anErrorsPositionIsThatInTheScript() {
+        ScriptStatement second =
+                SqlScript.of("-- note\n\nSELECT 1; SELECT a,\n b").statements().getLast();
+
+        assertThat(second.locate("no a (line 1, column 8); hint")).isEqualTo("no a (line 3, column 18); hint");
+        assertThat(second.locate("no b (line 2, column 2)")).isEqualTo("no b (line 4, column 2)");
+        assertThat(second.locate("out of memory")).isEqualTo("out of memory");
     }
 
     @Test
@@ -39,8 +50,11 @@ class SqlScriptTest {
                     .collect(Collectors.joining());
             int cursor = random.nextInt(text.length() + 1);
 
-            for (String statement : SqlScript.of(text).statements())
-                assertThat(SqlScript.of(statement).statements()).as(text).containsExactly(statement);
+            for (ScriptStatement statement : SqlScript.of(text).statements())
+                assertThat(SqlScript.of(statement.text()).statements())
+                        .as(text)
+                        .map(ScriptStatement::text)
+                        .containsExactly(statement.text());
             assertThat(text.substring(0, cursor))
                     .endsWith(completions.at(text, cursor).typed());
         }

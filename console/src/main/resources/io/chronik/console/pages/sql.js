@@ -149,7 +149,7 @@ const SqlPage = view(({ query, session }) => {
         { class: "stack" },
         Field("Query (Ctrl-Enter runs it, Esc cancels it)", {
           ref: editor,
-          rows: 8,
+          rows: 6,
           value: text,
           placeholder: 'SELECT status, count(*) FROM "my-topic" GROUP BY status',
           onInput: (event) => setText(event.target.value),
