@@ -116,7 +116,7 @@ def measure(chronik, kafka, http, vectors):
     settings = ["-c", "chronik.search.enable=true", "-c", "chronik.search.vector.embed.fields=text"]
     subprocess.run([chronik, "topic", "create", "docs", "-b", kafka, "--timeout", "120", *settings], check=True)
     lines = "".join(json.dumps({"text": text}) + "\n" for text in indexed)
-    subprocess.run([chronik, "produce", "docs", "-b", kafka], input=lines.encode(), check=True)
+    subprocess.run([chronik, "produce", "docs", "-b", kafka], input=lines.encode(), capture_output=True, check=True)
     start = time.monotonic()
     await_documents(http, len(indexed))
     print(f"Indexed {len(indexed)} sentences in {time.monotonic() - start:.0f} s.")
