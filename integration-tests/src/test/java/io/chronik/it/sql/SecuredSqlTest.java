@@ -130,7 +130,8 @@ class SecuredSqlTest {
                     .doesNotContain("salary");
         assertThat(post("ann", "FROM listed").statusCode()).isEqualTo(403);
         assertThat(post("nobody", SUM).statusCode()).isEqualTo(401);
-        assertThat(psql("ann", "SELECT * FROM listed").err()).contains("ERROR:", "not authorized");
+        assertThat(psql("ann", "SELECT * FROM listed").err())
+                .contains("ERROR:", "Not authorized to read the topic listed");
     }
 
     @Test
@@ -143,6 +144,14 @@ class SecuredSqlTest {
                         .out())
                 .contains("sales|n")
                 .doesNotContain("hidden", "salary");
+    }
+
+    @Test
+    void anErrorDoesNotTellAHiddenTopicFromAMissingOne() {
+        String hidden = Outcome.of(user("ann"), "FROM hidden").failure(Kind.NOT_AUTHORIZED);
+
+        assertThat(Outcome.of(user("ann"), "FROM hiden").failure(Kind.NOT_AUTHORIZED))
+                .isEqualTo(hidden.replace("hidden", "hiden"));
     }
 
     @Test

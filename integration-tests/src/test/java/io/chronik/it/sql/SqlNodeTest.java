@@ -68,6 +68,18 @@ class SqlNodeTest {
     }
 
     @Test
+    void aQuerySeesTheRecordThatWasJustAcknowledged() {
+        try (var producer = Clients.producer(node.process())) {
+            for (int n = 1; n <= 5; n++) {
+                Clients.get(producer.send(new ProducerRecord<>("fresh", "{\"n\":" + n + "}")));
+
+                assertThat(node.query("SELECT count(*), max(n) FROM fresh").rows())
+                        .containsExactly(n + "|" + n);
+            }
+        }
+    }
+
+    @Test
     void onlyCommittedRecordsAreReadAlsoFromTheObjectStore() {
         TopicPartition partition = new TopicPartition("tiered", 0);
         try (Admin admin = Clients.admin(node.process());
