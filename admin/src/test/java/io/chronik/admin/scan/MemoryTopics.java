@@ -7,6 +7,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -30,11 +31,12 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/// Topics in memory, without transactions and without a schema registry.
+/// Topics in memory, without transactions, and by default with an empty schema registry.
 public final class MemoryTopics implements TopicSource {
     private final Map<String, SourceTopic> topics = new TreeMap<>();
     private final Map<TopicPartition, Log> logs = new HashMap<>();
     private final AtomicLong bytesRead = new AtomicLong();
+    private volatile RegistryTransport registry = _ -> RegistryResponse.error(404, "there are no subjects");
 
     private static final class Log {
         final TreeMap<Long, MemoryRecords> batchesByLastOffset = new TreeMap<>();
@@ -82,6 +84,11 @@ public final class MemoryTopics implements TopicSource {
     public synchronized void forbid(String name) {
         topics.computeIfPresent(
                 name, (_, t) -> new SourceTopic(name, t.id(), t.partitionCount(), t.isInternal(), false));
+    }
+
+    /// Sets what [#registry] talks to. [#decoder] is not affected.
+    public void useRegistry(RegistryTransport transport) {
+        registry = transport;
     }
 
     public long bytesRead() {
@@ -174,7 +181,7 @@ public final class MemoryTopics implements TopicSource {
 
     @Override
     public RegistryClient registry() {
-        return new RegistryClient(_ -> RegistryResponse.error(404, "there are no subjects"));
+        return new RegistryClient(registry);
     }
 
     @Override

@@ -1,0 +1,131 @@
+package io.chronik.sql.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.Json;
+import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protocol.RegistryRequest;
+import io.chronik.schemas.protocol.RegistryResponse;
+import io.chronik.schemas.wire.WireFormat;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+class SchemaColumnsTest {
+    private final MemoryTopics topics = new MemoryTopics();
+    private final List<SchemaSource> schemas = new ArrayList<>();
+    private int registryStatus = 200;
+
+    SchemaColumnsTest() {
+        topics.create("t", 1);
+    }
+
+    @Test
+    void avroVersionsShareTheirColumns() throws Exception {
+        String record = "{'type':'record','name':'Order','fields':[{'name':'id','type':'%s'},"
+                + "{'name':'price','type':{'type':'bytes','logicalType':'decimal','precision':30,'scale':%d}},"
+                + "{'name':'at','type':{'type':'long','logicalType':'timestamp-micros'}},"
+                + "{'name':'counts','type':{'type':'map','values':'long'}},%s]}";
+        append(
+                SchemaType.AVRO,
+                record.formatted("int", 2, "{'name':'old','type':['null','Order']}"),
+                "{'id':1,'price':'12345678901234567890.12','at':'2026-01-02T03:04:05.000006Z',"
+                        + "'counts':{'k':9007199254740993},'old':null}");
+        append(
+                SchemaType.AVRO,
+                record.formatted("long", 3, "{'name':'currency','type':'string','default':'EUR'}"),
+                "{'id':9007199254740993,'price':'0.001','at':'1969-12-31T23:59:59Z','counts':{},'currency':'USD'}");
+        try (var query = query()) {
+            assertThat(query.columns())
+                    .isEqualTo("id BIGINT, price DECIMAL(31,3), at TIMESTAMP WITH TIME ZONE,"
+                            + " counts MAP(VARCHAR, BIGINT), old JSON, currency VARCHAR");
+            assertThat(query.rows("SELECT id, price, \"at\", counts, currency FROM t"))
+                    .containsExactly(
+                            "1|12345678901234567890.120|2026-01-02 03:04:05.000006+00|{k=9007199254740993}|EUR",
+                            "9007199254740993|0.001|1969-12-31 23:59:59+00|{}|USD");
+        }
+    }
+
+    @Test
+    void protobufFieldsThatAreLeftOutHaveTheirDefaults() throws Exception {
+        String schema = "syntax='proto3'; message P { uint64 id=1; repeated string tags=2; Inner inner_part=3;"
+                + " bytes raw=4; State state=5; message Inner { int32 x=1; } enum State { NEW=0; DONE=1; } }";
+        append(
+                SchemaType.PROTOBUF,
+                schema,
+                "{'id':'18446744073709551615','tags':['a'],'inner_part':{},'raw':'AP8=','state':'DONE'}");
+        append(SchemaType.PROTOBUF, schema, "{}");
+        try (var query = query()) {
+            assertThat(query.rows("SELECT id, tags, inner_part.x, hex(raw), state FROM t"))
+                    .containsExactly("18446744073709551615|[a]|0|00FF|DONE", "0|[]|null||NEW");
+        }
+    }
+
+    @Test
+    void aJsonSchemaIsCompletedByTheRecords() throws Exception {
+        append(
+                SchemaType.JSON,
+                "{'type':'object','properties':{'a':{'type':'number'},'day':{'type':'string','format':'date'}}}",
+                "{'a':1,'extra':true}");
+        try (var query = query()) {
+            assertThat(query.columns()).isEqualTo("a DOUBLE, extra BOOLEAN, day DATE");
+            assertThat(query.row("SELECT a, extra, day FROM t")).isEqualTo("1.0|true|null");
+        }
+    }
+
+    @Test
+    void unknownAndForbiddenSchemasAreCountedButAnOutageIsAnError() throws Exception {
+        append(SchemaType.AVRO, "{'type':'record','name':'R','fields':[{'name':'n','type':'long'}]}", "{'n':5}");
+        topics.append("t", 0, new SimpleRecord(1L, new byte[] {0, 0, 0, 0, 99, 2}));
+        topics.append("t", 0, new SimpleRecord(1L, new byte[] {0, 0, 0, 0, 1, -1}));
+        try (var query = query()) {
+            assertThat(query.row("SELECT count(*), sum(n) FROM t")).isEqualTo("3|5");
+            assertThat(query.stats().undecodableRecords()).isEqualTo(2);
+        }
+
+        registryStatus = 403;
+        try (var query = query()) {
+            assertThat(query.columns()).isEmpty();
+            assertThat(query.row("SELECT count(_value) FROM t")).isEqualTo("3");
+            assertThat(query.stats().undecodableRecords()).isEqualTo(3);
+        }
+
+        registryStatus = 503;
+        try (var query = query()) {
+            assertThatThrownBy(query::columns).hasMessageContaining("Cannot read the schemas of the topic t");
+        }
+    }
+
+    /// Single quotes stand for double quotes.
+    private void append(SchemaType type, String schema, String json) throws InvalidPayloadException {
+        SchemaSource source = SchemaSource.of(type, schema.replace('\'', '"'));
+        if (!schemas.contains(source)) schemas.add(source);
+        List<Integer> path = type == SchemaType.PROTOBUF ? List.of(0) : List.of();
+        byte[] payload = RegistryClient.parse(source).codec(path).fromJson(json.replace('\'', '"'));
+        byte[] value = WireFormat.withPrefix(schemas.indexOf(source) + 1, type, path, payload);
+        topics.append("t", 0, new SimpleRecord(1L, value));
+    }
+
+    private TableQueries query() throws SQLException {
+        topics.useRegistry(this::respond);
+        return new TableQueries(topics, "t");
+    }
+
+    private RegistryResponse respond(RegistryRequest request) {
+        if (registryStatus != 200) return RegistryResponse.error(registryStatus, "rejected");
+        int id =
+                request.path().contains("ids") ? Integer.parseInt(request.path().getLast()) : 0;
+        if (id < 1 || id > schemas.size()) return RegistryResponse.error(40403, "Schema not found");
+        SchemaSource schema = schemas.get(id - 1);
+        return new RegistryResponse(
+                200, Json.line(Map.of("schemaType", schema.type().name(), "schema", schema.text())));
+    }
+}
