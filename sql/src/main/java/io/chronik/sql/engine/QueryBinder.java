@@ -104,20 +104,30 @@ final class QueryBinder {
         rewrite.moveTables(schemas);
         parameters.rewrite(rewrite);
         for (SyntaxNode node : statement.all()) {
-            List<String> names = node.columnNames();
-            if (names.size() > 2 && TopicNames.isSchema(names.getFirst()) && isTable(names.getFirst(), names.get(1)))
-                rewrite.dropQualifier(node, 1);
+            int qualifiers = qualifiersOf(node.columnNames());
+            if (qualifiers > 0) rewrite.dropQualifier(node, qualifiers);
         }
         return rewrite;
     }
 
-    /// Whether `schema.name.column` refers to a table, and not to a struct of a table with the alias `schema`.
-    private boolean isTable(String schema, String name) {
-        return targets.keySet().stream()
-                        .anyMatch(
-                                use -> !use.table().has("alias") && use.alias().equals(name))
-                && statement.all().stream()
-                        .noneMatch(node -> TableReferences.aliasOf(node).equals(schema));
+    /// How many names precede the table's own in a column such as `latest.orders.id` or `shop.orders.id`. It is 0 if
+    /// the
+    /// first name is an alias, because the others are then a column and its fields.
+    private int qualifiersOf(List<String> column) {
+        for (TableReferences.Use use : targets.keySet()) {
+            if (column.size() < 3 || use.table().has("alias")) continue;
+            List<String> path = use.table().path().stream().map(SqlNames::fold).toList();
+            int count = 0;
+            if (column.size() > path.size() && column.subList(0, path.size()).equals(path)) count = path.size() - 1;
+            else if (TopicNames.isSchema(column.getFirst()) && column.get(1).equals(use.alias())) count = 1;
+            if (count > 0) return isAlias(column.getFirst()) ? 0 : count;
+        }
+        return 0;
+    }
+
+    private boolean isAlias(String name) {
+        return statement.all().stream()
+                .anyMatch(node -> TableReferences.aliasOf(node).equals(name));
     }
 
     /// Parses the text that will run, so that a mistake in the rewrite cannot let anything through.
