@@ -2,6 +2,7 @@ package io.chronik.sql.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.sql.SqlQuery;
@@ -70,7 +71,7 @@ final class QueryBinder {
             mentioned.put(use.table(), isMentioned);
             columns.put(
                     use.table(),
-                    topic.table().columns().stream()
+                    columnsOf(use.table(), topic).stream()
                             .filter(column -> isMentioned.test(column.name()))
                             .toList());
         });
@@ -97,6 +98,22 @@ final class QueryBinder {
         }
         Rewrite rewrite = rewrite(schemas);
         return new BoundQuery(checked("(" + rewrite.text() + "\n)"), rewrite, parameters, scans);
+    }
+
+    /// The sample covers all partitions, so that columns do not depend on conditions. If that fails, it covers those
+    /// that the query seems to need. This is only a guess, because exact pruning needs the columns.
+    private List<TableColumn> columnsOf(SyntaxNode table, TopicNames.OfTopic topic) {
+        try {
+            return topic.table().columns();
+        } catch (Failure unavailable) {
+            var facts = new PruningFacts(database, parameters, Map.of(table, TableColumn.FIXED));
+            ScanBounds guess = Pruning.boundsOf(statement, references, facts).getOrDefault(table, ScanBounds.ALL);
+            List<Integer> all = topic.table().topic().partitions();
+            List<Integer> needed = all.stream().filter(guess.partitions()::test).toList();
+            if (topic.isLatest() || needed.size() == all.size()) throw unavailable;
+            topic.table().sampleOnly(needed);
+            return topic.table().columns();
+        }
     }
 
     private Rewrite rewrite(Map<SyntaxNode, String> schemas) {

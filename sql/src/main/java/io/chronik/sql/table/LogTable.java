@@ -75,6 +75,13 @@ final class LogTable implements TopicTable {
     }
 
     @Override
+    public void sampleOnly(List<Integer> partitions) {
+        SampledTopic sample = open(List.of(), partitions);
+        columns = sample.shape().columns();
+        sampled = sample;
+    }
+
+    @Override
     public String select(ScanBounds bounds, Predicate<String> isMentioned) {
         SampledTopic sample = sample(bounds.partitions());
         return union(sample, within(sample, bounds), mentioned(isMentioned));

@@ -18,6 +18,10 @@ public interface TopicTable {
     /// [TableColumn#FIXED], then the typed columns.
     List<TableColumn> columns();
 
+    /// After [#columns] has failed, takes the columns from these partitions alone. A later select that needs another
+    /// partition still fails if that is unavailable.
+    void sampleOnly(List<Integer> partitions);
+
     /// Selects the records.
     ///
     /// @param isMentioned whether the query may use the column with this name. The fixed columns `_partition` and

@@ -88,5 +88,10 @@ class TopicRowsTest {
         topics.append("t", 1, 1, null, "{\"n\":2}");
         topics.takeOffline("t", 1);
         assertThat(engine().run("SELECT sum(n) FROM t").error().message()).contains("t-1");
+        assertThat(engine().run("SELECT n FROM t WHERE _partition = 1").error().message())
+                .contains("t-1");
+        assertThat(engine().run("FROM t a, t b WHERE a._partition = 0").error().message())
+                .contains("t-1");
+        assertThat(engine().lines("SELECT sum(n) FROM t WHERE _partition = 0")).containsExactly("1");
     }
 }
