@@ -56,3 +56,13 @@ with psycopg2.connect(sys.argv[1]) as connection, connection.cursor() as cursor:
     )
     count, text, blob = cursor.fetchone()
     expect((count, text, bytes(blob)), (3, VALUES[5], VALUES[6]))
+    with connection.cursor(name="in_parts") as parts:
+        parts.itersize = 2
+        parts.execute("SELECT id FROM orders WHERE id IN %s ORDER BY id", ((1, 2, 3),))
+        expect(list(parts), [(1,), (2,), (3,)])
+    try:
+        cursor.execute("INSERT INTO orders (id) VALUES (%s)", (4,))
+        sys.exit("a write was accepted")
+    except psycopg2.errors.ReadOnlySqlTransaction:
+        expect(connection.info.transaction_status, psycopg2.extensions.TRANSACTION_STATUS_INERROR)
+        connection.rollback()

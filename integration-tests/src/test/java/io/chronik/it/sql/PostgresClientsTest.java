@@ -52,7 +52,7 @@ class PostgresClientsTest {
     void psqlRunsQueries() {
         assertThat(psql(
                         "SELECT id, amount, tags, \"to\", _timestamp, id = 1 FROM orders ORDER BY id LIMIT 1",
-                        "SELECT id FROM latest.orders ORDER BY id"))
+                        "SELECT id FROM chronik.latest.orders ORDER BY id"))
                 .containsExactly("1|1.5|{x}|{\"zip\":1}|2026-01-01 00:00:30+00|t", "2", "3");
         assertThat(psql("SET TIME ZONE 'Europe/Berlin'", "SELECT min(_timestamp) FROM public.orders"))
                 .endsWith("2026-01-01 01:00:30+01");
@@ -60,11 +60,14 @@ class PostgresClientsTest {
 
     @Test
     void psqlListsAndDescribesTopics() {
-        assertThat(psql("\\dt")).containsExactly("public|orders|table|chronik");
+        assertThat(psql("\\d", "\\dt")).containsExactly("public|orders|table|chronik", "public|orders|table|chronik");
         assertThat(psql("\\d orders"))
                 .contains("id|bigint|||", "tags|text[]|||", "_timestamp|timestamp with time zone|||");
         assertThat(psql("\\d+ latest.orders")).anyMatch(line -> line.startsWith("amount|double precision|"));
-        assertThat(psql("\\l")).singleElement().asString().startsWith("chronik|chronik|UTF8");
+        assertThat(psql("\\l", "\\l+")).hasSize(2).allMatch(line -> line.startsWith("chronik|chronik|UTF8"));
+        assertThat(psql("SELECT table_name FROM information_schema.views LEFT JOIN information_schema.table_constraints"
+                        + " USING (table_name) LEFT JOIN information_schema.key_column_usage USING (table_name)"))
+                .containsExactly("orders");
         assertThat(psql("\\dn")).containsExactly("latest|chronik", "public|chronik");
     }
 

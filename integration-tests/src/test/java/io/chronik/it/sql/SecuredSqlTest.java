@@ -169,7 +169,10 @@ class SecuredSqlTest {
                     .dropWhile(line -> !line.contains("AS audited"))
                     .toList();
             assertThat(lines.getFirst()).contains("SQL query received", "who=User:ann", "client=psql");
-            assertThat(lines.get(1)).contains("SQL query ended", "who=User:ann", "outcome=ok", "topics=sales");
+            String number = lines.getFirst().replaceFirst(".*( query=\\d+ ).*", "$1");
+            assertThat(lines)
+                    .anySatisfy(line -> assertThat(line)
+                            .contains("SQL query ended", number, "who=User:ann", "outcome=ok", "topics=sales"));
         });
     }
 

@@ -9,11 +9,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// The children that run queries. Each serves one query at a time, in the order of arrival, and ends when it has
 /// been idle for a while. Thread-safe.
 final class ChildPool {
     private static final String MAIN_CLASS = "io.chronik.sql.child.SqlChild";
+
+    /// How long a query waits for a child that is ending another query. A new child takes longer to start.
+    private static final long REUSE_WAIT_MS = 500;
 
     private final EngineProcesses processes;
     private final Lane timers;
@@ -24,6 +28,7 @@ final class ChildPool {
     private final Deque<Idle> idle = new ArrayDeque<>();
     private final Deque<Turn> waiting = new ArrayDeque<>();
     private int busy;
+    private int ending;
 
     /// A place in the queue.
     static final class Turn extends CompletableFuture<Boolean> {}
@@ -62,11 +67,33 @@ final class ChildPool {
     }
 
     private synchronized Optional<EngineProcess<QueryCall, SqlPage>> takeIdle() {
+        awaitEnding();
         for (Idle next = idle.poll(); next != null; next = idle.poll()) {
             next.timer().cancel();
             if (next.child().isAlive()) return Optional.of(next.child());
         }
         return Optional.empty();
+    }
+
+    private synchronized void awaitEnding() {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REUSE_WAIT_MS);
+        try {
+            while (idle.isEmpty() && ending > 0 && deadlineNs - System.nanoTime() > 0)
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNs - System.nanoTime());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Announces that a child will be free in a moment. A client sends its next query as soon as it has the last
+    /// page, and that query should not start another child. Call [#onReleased] afterwards.
+    synchronized void onLastPage() {
+        ending++;
+    }
+
+    synchronized void onReleased() {
+        ending--;
+        notifyAll();
     }
 
     synchronized void putBack(EngineProcess<QueryCall, SqlPage> child) {

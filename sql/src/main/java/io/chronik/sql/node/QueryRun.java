@@ -27,6 +27,8 @@ final class QueryRun {
     /// The request that the child has not answered yet, if any.
     private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
 
+    private boolean hasLastPage;
+
     QueryRun(ChildPool pool, PageSlot slot, long timeoutMs, long unreadTimeoutMs) {
         this.pool = pool;
         this.slot = slot;
@@ -50,6 +52,7 @@ final class QueryRun {
             slot.stop(new SqlError(SqlError.Kind.ENGINE, String.valueOf(e.getMessage())));
             return stopped();
         } finally {
+            if (hasLastPage) pool.onReleased();
             pool.leave(turn);
         }
     }
@@ -64,8 +67,10 @@ final class QueryRun {
                 break;
             }
             SqlPage page = response.resultNow();
+            hasLastPage = page.isLast();
+            if (hasLastPage) pool.onLastPage();
             slot.put(page);
-            if (page.isLast()) return page.error();
+            if (hasLastPage) return page.error();
             if (!slot.awaitEmpty(Math.min(unreadTimeoutMs, leftMs())))
                 slot.stop(leftMs() <= 0 ? timeout("") : unread());
         }

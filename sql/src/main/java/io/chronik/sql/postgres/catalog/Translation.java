@@ -122,6 +122,7 @@ public final class Translation {
                 && sql.text(at, sql.after(at)).contains("'search_path'"))
             return new Replacement("('public')", sql.after(at));
         if (!token.isName() || sql.has(at - 1, ".")) return null;
+        if (isDatabaseQualifier(at)) return new Replacement("", at + 2);
         if (sql.has(at, "operator", "(", "pg_catalog", ".")) return operator(at);
         if (sql.has(at, "collate", "pg_catalog", ".")) return new Replacement("", at + 4);
         boolean isQualified =
@@ -151,6 +152,17 @@ public final class Translation {
                 && sql.get(at - 1).is("select", ",")
                 && (end >= sql.size() || sql.get(end).is(",", "from"));
         return new Replacement(isColumn ? expression + " AS \"" + name + '"' : expression, end);
+    }
+
+    /// The first part of `database.schema.table`, which the engine does not know.
+    private boolean isDatabaseQualifier(int at) {
+        Token schema = sql.get(at + 2);
+        return clauses[at].equals("from")
+                && sql.get(at - 1).is("from", "join", ",")
+                && sql.get(at).isName(session.database())
+                && sql.has(at + 1, ".")
+                && (schema.isName("public") || schema.isName("latest"))
+                && sql.has(at + 3, ".");
     }
 
     private @Nullable Replacement literal(int at) {
