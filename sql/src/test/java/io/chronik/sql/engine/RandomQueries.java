@@ -82,7 +82,7 @@ record RandomQueries(Random random, long startMs) {
                 comparison(
                         table + "_timestamp::DATE",
                         () -> "DATE '" + LocalDate.ofInstant(instant(), ZoneOffset.UTC) + "'");
-            default -> table + pick("id % 3 = 0", "_offset IS NULL");
+            default -> table + pick("_offset % 3 = 0", "_offset IS NULL");
         };
     }
 
