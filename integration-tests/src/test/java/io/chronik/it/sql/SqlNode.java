@@ -2,6 +2,7 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.Json;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -85,7 +86,7 @@ final class SqlNode implements AutoCloseable {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + process.httpAddress() + path));
         if (!fields.isEmpty())
             request.header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(io.chronik.admin.Json.line(fields)));
+                    .POST(HttpRequest.BodyPublishers.ofString(Json.line(fields)));
         return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .join();
     }

@@ -4,6 +4,7 @@ import static io.chronik.it.sql.SqlNode.ENDLESS;
 import static io.chronik.it.sql.SqlNode.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.sql.SqlClient;
 import io.chronik.admin.sql.SqlError.Kind;
@@ -248,6 +249,9 @@ class SqlNodeTest {
         assertThat(node.http("/v1/sql", Map.of("query", COUNT, "timeZone", "Mars/Base"))
                         .statusCode())
                 .isEqualTo(400);
+        HttpResponse<String> misspelled = node.http("/v1/sql", Map.of("query", COUNT, "max_rows", 1));
+        assertThat(misspelled.statusCode()).isEqualTo(400);
+        assertThat(misspelled.body()).contains("unknown parameter 'max_rows'");
         assertThat(node.http("/v1/sql", Map.of("query", ENDLESS, "timeoutMs", 100))
                         .statusCode())
                 .isEqualTo(504);
@@ -256,8 +260,7 @@ class SqlNodeTest {
     @Test
     void httpNeverCompletesAResultThatFailsAfterItsStart() {
         String query = "SELECT if(i < 500000, i, error('late')) FROM range(600000) AS t(i)";
-        org.assertj.core.api.Assertions.assertThatThrownBy(
-                        () -> node.http("/v1/sql", Map.of("query", query, "format", "csv")))
+        assertThatThrownBy(() -> node.http("/v1/sql", Map.of("query", query, "format", "csv")))
                 .hasCauseInstanceOf(IOException.class);
     }
 

@@ -59,13 +59,27 @@ public final class Call {
         }
     }
 
-    private JsonObject parse() {
+    /// Fails with status 400 if the request has a parameter that the route does not declare.
+    public void rejectUnknownParameters() {
+        List<String> known = declared.stream().map(Parameter::name).toList();
+        for (String name : sent().keySet()) {
+            if (!known.contains(name))
+                throw new HttpError(400, "unknown parameter '" + name + "'; use " + String.join(", ", known));
+        }
+    }
+
+    private Map<String, Optional<String>> sent() {
         Map<String, Optional<String>> values = new HashMap<>(body().fields());
         for (String pair : request.query().split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2)
                 values.put(URLDecoder.decode(parts[0], UTF_8), Optional.of(URLDecoder.decode(parts[1], UTF_8)));
         }
+        return values;
+    }
+
+    private JsonObject parse() {
+        Map<String, Optional<String>> values = sent();
         pathValues.forEach((name, value) -> {
             if (!value.equals(PLACEHOLDER) || !values.containsKey(name)) values.put(name, Optional.of(value));
         });

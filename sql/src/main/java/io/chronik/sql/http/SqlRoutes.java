@@ -76,6 +76,7 @@ public final class SqlRoutes {
     }
 
     private static Response run(HttpQueries runner, Call call) {
+        call.rejectUnknownParameters();
         String name = FORMAT.chosen(call);
         ResultFormat format =
                 name.equals("jsonl") ? ResultFormat.JSON_LINES : ResultFormat.valueOf(name.toUpperCase(Locale.ROOT));
