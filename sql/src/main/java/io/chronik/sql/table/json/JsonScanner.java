@@ -89,24 +89,32 @@ public final class JsonScanner {
         if (depth > MAX_DEPTH) return INVALID;
         at = space(in, at + 1, end);
         if (at < end && in[at] == '}') return at + 1;
-        while (at < end && in[at] == '"') {
-            int nameStart = at;
-            int nameEnd = plainText(in, at + 1, end);
-            boolean isPlain = nameEnd < end && in[nameEnd] == '"';
-            nameEnd = isPlain ? nameEnd + 1 : string(in, at, end);
-            if (nameEnd < 0) return INVALID;
-            at = space(in, nameEnd, end);
-            if (at >= end || in[at] != ':') return INVALID;
-            int valueStart = space(in, at + 1, end);
+        for (int member = 0; at < end && in[at] == '"'; member++) {
+            int afterColon = found == null ? INVALID : found.skipRepeatedName(member, in, at);
+            if (afterColon < 0) afterColon = name(in, at, end, member, found);
+            if (afterColon < 0) return INVALID;
+            int valueStart = space(in, afterColon, end);
             at = value(in, valueStart, end, depth);
             if (at < 0) return INVALID;
-            if (found != null) found.offer(in, nameStart, nameEnd, isPlain, valueStart, at);
+            if (found != null) found.onValue(valueStart, at);
             at = space(in, at, end);
             if (at >= end) return INVALID;
             if (in[at] != ',') return in[at] == '}' ? at + 1 : INVALID;
             at = space(in, at + 1, end);
         }
         return INVALID;
+    }
+
+    /// Reads a member's name and its colon.
+    private static int name(byte[] in, int start, int end, int member, @Nullable MemberPositions found) {
+        int nameEnd = plainText(in, start + 1, end);
+        boolean isPlain = nameEnd < end && in[nameEnd] == '"';
+        nameEnd = isPlain ? nameEnd + 1 : string(in, start, end);
+        if (nameEnd < 0) return INVALID;
+        int colon = space(in, nameEnd, end);
+        if (colon >= end || in[colon] != ':') return INVALID;
+        if (found != null) found.onName(member, in, start, nameEnd, isPlain, colon + 1);
+        return colon + 1;
     }
 
     private static int array(byte[] in, int at, int end, int depth) {
@@ -137,7 +145,7 @@ public final class JsonScanner {
     /// Stops at a quote, a backslash, a control character or a byte above 127. The result can be beyond `end`.
     private static int plainText(byte[] in, int at, int end) {
         while (at < end && at <= in.length - Long.BYTES) {
-            long word = (long) LONGS.get(in, at);
+            long word = word(in, at);
             // A subtraction sets the high bit of each byte that is too small. Borrows affect only later bytes.
             long stops = (((word ^ ('"' * ONES)) - ONES) | ((word ^ ('\\' * ONES)) - ONES) | (word - ' ' * ONES) | word)
                     & 0x8080808080808080L;
@@ -146,6 +154,11 @@ public final class JsonScanner {
         }
         while (at < end && in[at] >= ' ' && in[at] != '"' && in[at] != '\\') at++;
         return at;
+    }
+
+    /// Eight bytes, the first one lowest.
+    static long word(byte[] in, int at) {
+        return (long) LONGS.get(in, at);
     }
 
     private static int escape(byte[] in, int at, int end) {

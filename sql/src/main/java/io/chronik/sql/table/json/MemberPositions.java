@@ -3,16 +3,28 @@ package io.chronik.sql.table.json;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Where the values of some members are in the object that was scanned last. If a name is repeated, its last value
 /// is taken. Not thread-safe.
 public final class MemberPositions {
+    private static final int NAME_BYTES = 2 * Long.BYTES;
+    private static final int REMEMBERED_NAMES = 64;
+
+    /// The bytes from a name's opening quote to its colon, as two masked words.
+    ///
+    /// @param index into `names`, or -1 if the member is not wanted
+    private record Name(long low, long lowMask, long high, long highMask, int length, int index) {}
+
     private final byte[][] names;
     private final int[] starts;
     private final int[] ends;
 
     /// A hash table with linear probing. An entry is an index into `names` plus one, or 0 if it is free.
     private final int[] slots;
+
+    private final @Nullable Name[] lastNames = new Name[REMEMBERED_NAMES];
+    private int current;
 
     /// The names must be distinct.
     public MemberPositions(List<String> wanted) {
@@ -45,15 +57,43 @@ public final class MemberPositions {
         Arrays.fill(ends, 0);
     }
 
-    /// @param nameStart at the opening quote
+    /// Records usually repeat the names of the one before, so a comparison can replace their scan and lookup. Returns
+    /// the position after the colon, which can be beyond the record, or [JsonScanner#INVALID] if the name differs.
+    int skipRepeatedName(int member, byte[] in, int at) {
+        Name last = member < lastNames.length ? lastNames[member] : null;
+        if (last == null || at > in.length - NAME_BYTES) return JsonScanner.INVALID;
+        long difference = ((JsonScanner.word(in, at) ^ last.low) & last.lowMask)
+                | ((JsonScanner.word(in, at + Long.BYTES) ^ last.high) & last.highMask);
+        if (difference != 0) return JsonScanner.INVALID;
+        current = last.index;
+        return at + last.length;
+    }
+
+    /// @param member counts the members of the object
+    /// @param start at the opening quote
     /// @param isPlain whether the name is known to have no escapes
-    void offer(byte[] in, int nameStart, int nameEnd, boolean isPlain, int valueStart, int valueEnd) {
-        int index = isPlain
-                ? indexOf(in, nameStart + 1, nameEnd - 1)
-                : indexOf(JsonStrings.unquote(in, nameStart, nameEnd));
-        if (index < 0) return;
-        starts[index] = valueStart;
-        ends[index] = valueEnd;
+    void onName(int member, byte[] in, int start, int end, boolean isPlain, int afterColon) {
+        current = isPlain ? indexOf(in, start + 1, end - 1) : indexOf(JsonStrings.unquote(in, start, end));
+        int length = afterColon - start;
+        if (member >= lastNames.length || length > NAME_BYTES || start > in.length - NAME_BYTES) return;
+        lastNames[member] = new Name(
+                JsonScanner.word(in, start),
+                mask(length),
+                JsonScanner.word(in, start + Long.BYTES),
+                mask(length - Long.BYTES),
+                length,
+                current);
+    }
+
+    private static long mask(int bytes) {
+        return bytes >= Long.BYTES ? -1 : (1L << (Byte.SIZE * Math.max(0, bytes))) - 1;
+    }
+
+    /// The value of the last name.
+    void onValue(int start, int end) {
+        if (current < 0) return;
+        starts[current] = start;
+        ends[current] = end;
     }
 
     private int indexOf(byte[] name) {

@@ -8,7 +8,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,34 @@ class JsonScannerTest {
             // The bytes after a cut stay in the array, as the next record does in a batch.
             int end = random.nextInt(4) == 0 ? random.nextInt(seed.length) : seed.length;
             check(seed, end);
+        }
+    }
+
+    @Test
+    void membersAreFoundWhateverRecordsCameBefore() {
+        List<String> wanted = List.of("id", "ie", "country", "a_rather_long_name", "é");
+        byte[] usual = """
+                {"id":1,"country" :"DE","\\u00e9":{"id":2},"a_rather_long_name":[],"ie":null,"id":3}, padding follows\
+                """.getBytes(UTF_8);
+        int length = usual.length - ", padding follows".length();
+        MemberPositions found = new MemberPositions(wanted);
+        Random random = new Random(2);
+        for (int round = 0; round < 5_000 * Integer.getInteger("corruption.scale", 1); round++) {
+            byte[] in = usual.clone();
+            if (random.nextBoolean()) in[1 + random.nextInt(length - 1)] = SYNTAX[random.nextInt(SYNTAX.length)];
+            int end = random.nextInt(4) == 0 ? 1 + random.nextInt(length) : length;
+
+            int objectEnd = JsonScanner.object(in, 0, end, found);
+
+            String text = new String(in, 0, end, UTF_8);
+            assertThat(objectEnd).as(text).isEqualTo(JsonScanner.value(in, 0, end));
+            if (objectEnd < 0) continue;
+            Map<String, Integer> starts = new HashMap<>();
+            JsonScanner.forEachMember(in, 0, objectEnd, (name, start, _) -> starts.put(name, start));
+            for (int i = 0; i < wanted.size(); i++)
+                assertThat(found.has(i) ? found.start(i) : -1)
+                        .as(text)
+                        .isEqualTo(starts.getOrDefault(wanted.get(i), -1));
         }
     }
 
