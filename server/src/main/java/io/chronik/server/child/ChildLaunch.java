@@ -33,9 +33,11 @@ public record ChildLaunch(
             // Standard output carries the responses.
             "-XX:+DisplayVMOutputToStderr",
             "-Xlog:disable",
-            "-Xms32m",
+            "-XX:SurvivorRatio=4",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
+
+    private static final int YOUNG_MIB_PER_CORE = 20;
 
     /// Other variables may hold secrets, or JVM flags that are meant for the node.
     private static final Set<String> VARIABLES = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH");
@@ -64,7 +66,8 @@ public record ChildLaunch(
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
-        command.addAll(List.of("-Xmx" + (heapBytes >> 20) + "m", "-Djava.io.tmpdir=" + home));
+        command.addAll(heapFlags());
+        command.add("-Djava.io.tmpdir=" + home);
         for (String property : System.getProperties().stringPropertyNames()) {
             if (PROPERTY_PREFIXES.stream().anyMatch(property::startsWith))
                 command.add("-D" + property + "=" + System.getProperty(property));
@@ -73,6 +76,15 @@ public record ChildLaunch(
         command.addAll(List.of("-cp", classPath(), mainClass));
         command.addAll(arguments);
         return command;
+    }
+
+    /// The fetch responses that are being read must fit into a survivor space. Otherwise they are promoted, and the old
+    /// generation grows with the amount of data until it has reached its limit.
+    private List<String> heapFlags() {
+        long heapMib = heapBytes >> 20;
+        int cores = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
+        long youngMib = Math.min(heapMib / 3, (long) YOUNG_MIB_PER_CORE * cores);
+        return List.of("-Xmx" + heapMib + "m", "-Xms" + (youngMib + youngMib / 2) + "m", "-Xmn" + youngMib + "m");
     }
 
     private static String classPath() {
