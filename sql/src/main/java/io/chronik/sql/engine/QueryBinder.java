@@ -128,8 +128,7 @@ final class QueryBinder {
     }
 
     /// How many names precede the table's own in a column such as `latest.orders.id` or `shop.orders.id`. It is 0 if
-    /// the
-    /// first name is an alias, because the others are then a column and its fields.
+    /// the first name is an alias, because the others are then a column and its fields.
     private int qualifiersOf(List<String> column) {
         for (TableReferences.Use use : targets.keySet()) {
             if (column.size() < 3 || use.table().has("alias")) continue;

@@ -112,8 +112,7 @@ final class TextQueries {
     }
 
     /// A pattern from a query string. The analyzer splits `ORD-47` into two words, so a pattern with punctuation is
-    /// also
-    /// compared with whole values.
+    /// also compared with whole values.
     Query wildcard(FieldRef field, StringPattern pattern, boolean isLenient) {
         String text = pattern.text();
         if (!field.hasStrings()) return values.mismatch(field, new Element(field.name(), text), isLenient);

@@ -18,8 +18,7 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 
 /// Compiles the keys `query`, `knn`, `rank` and `retriever` of a request. Vector searches and the rankings that are
-/// fused
-/// run at once.
+/// fused run at once.
 public final class Retrievers {
     /// The limit of `from + size`.
     public static final int MAX_WINDOW = 10_000;

@@ -15,9 +15,8 @@ import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the first documents of one segment in a sort order. It visits the most promising windows of documents first,
-/// and
-/// skips those that the skip index of the first key rules out. So "newest first" reads one window, where a scan in the
-/// order of the index would find every document better than the one before.
+/// and skips those that the skip index of the first key rules out. So "newest first" reads one window, where a scan in
+/// the order of the index would find every document better than the one before.
 ///
 /// A row has the code of each key, then the document, then the bits of its score.
 final class SegmentSort {

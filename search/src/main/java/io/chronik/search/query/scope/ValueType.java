@@ -15,8 +15,7 @@ import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.util.NumericUtils;
 
 /// How the values of a field are compared in a sort or an aggregation. Each value is represented by a `long` of the
-/// same
-/// order.
+/// same order.
 public enum ValueType {
     LONG,
     /// Includes the field's integers.
