@@ -39,6 +39,8 @@ class QueryCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
+        // At their usual low priority, the children would starve beside other tests.
+        NODE.set("chronik.sql.nice", "0").set("chronik.search.nice", "0");
         NODE.set("chronik.sql.max.concurrent.queries", "1").start();
         assertThat(here("demo", "--once").expectSuccess().out()).contains("chronik search demo-reviews 'late");
         here(
@@ -122,6 +124,8 @@ class QueryCommandsTest {
     @Test
     void theShellCompletesCancelsAndKeepsAPrivateHistory() throws IOException {
         Path history = DIRECTORY.resolve("state/history");
+        // Completion gives up after some seconds, which the start of a child can take on a busy machine.
+        here("sql", "DESCRIBE \"demo-reviews\"").expectSuccess();
         try (PseudoTerminal terminal =
                 new PseudoTerminal(DIRECTORY, Map.of("CHRONIK_SQL_HISTORY", history.toString()), command("sql"))) {
             terminal.expect("sql> ");
