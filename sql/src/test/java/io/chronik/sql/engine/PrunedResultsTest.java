@@ -95,6 +95,7 @@ class PrunedResultsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             100 | t WHERE _offset % 2 = 0
+            100 | (FROM t ORDER BY id DESC LIMIT 5) WHERE _offset < 10
             6   | t WHERE _partition IN (1, 7) AND NOT (_offset < 10 OR _offset > 15)
             10  | (SELECT _timestamp AS ts FROM t) WHERE ts > now() - INTERVAL 11 HOUR
             10  | latest.t WHERE _timestamp > now() - INTERVAL 11 HOUR
