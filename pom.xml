@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.chronik</groupId>
   <artifactId>chronik-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Chronik</name>
   <description>A durable, Kafka-wire-compatible event log: one process per node, fsync before every acknowledgement.</description>
@@ -45,6 +45,8 @@
   </modules>
 
   <properties>
+    <!-- The version of every module. packaging/release builds it without -SNAPSHOT. -->
+    <revision>0.2.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -322,6 +324,20 @@
         </configuration>
       </plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId></plugin>
+      <!-- Puts the version into the poms that `install` copies. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution><id>flatten</id><phase>verify</phase><goals><goal>flatten</goal></goals></execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

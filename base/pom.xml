@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-base</artifactId>
   <description>Lane, Invariant and other types that all modules share. No I/O.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-cli</artifactId>
   <description>The chronik command and the distribution.</description>
@@ -111,6 +111,19 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>bash</executable>
+              <arguments>
+                <argument>-c</argument>
+                <argument>echo "commit=$(../packaging/commit)" >"$0"</argument>
+                <argument>${project.build.outputDirectory}/io/chronik/cli/commit.properties</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>upgrade-picocli</id>
             <phase>prepare-package</phase>

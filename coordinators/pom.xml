@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-coordinators</artifactId>
   <description>Runs a coordinator's state machines on an internal topic: elections, replay and writes, on Kafka's coordinator runtime.</description>

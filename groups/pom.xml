@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-groups</artifactId>
   <description>Consumer groups as a feature of the server: Kafka's group coordinator on our log, its request handlers, and lag monitoring.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-metadata</artifactId>
   <description>What is decided about the cluster: commands, image, controller decisions. No I/O.</description>

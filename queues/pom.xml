@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-queues</artifactId>
   <description>Share groups as work queues: delivery, acknowledgements, their stored state and dead letters, as a feature of the server.</description>

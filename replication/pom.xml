@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-replication</artifactId>
   <description>What is decided about a partition: roles, progress, high watermark, acknowledgements. No I/O.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-schemas</artifactId>
   <description>Avro, Protobuf and JSON Schema: parsing, compatibility, and payloads in the schema registry's wire format.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-search</artifactId>
   <description>Full-text and vector search over topics, as a feature of the server. Lucene runs in a child process.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-server</artifactId>
   <description>Sockets, threads, wiring, handlers, the Raft host, metrics.</description>

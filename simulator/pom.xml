@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-simulator</artifactId>
   <description>A cluster under one seed: the real owners, simulated disks, network, consensus and time. Tests only.</description>

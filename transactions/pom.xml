@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>chronik-transactions</artifactId>
   <description>Producer ids and transactions as a feature of the server: the transaction coordinator and its request handlers.</description>

@@ -22,6 +22,6 @@
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>0.2.0-SNAPSHOT</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -92,7 +92,7 @@ public final class Chronik implements Callable<Integer> {
         });
         Optional.ofNullable(line.getSubcommands().get(Commands.HELP))
                 .ifPresent(help -> help.getCommandSpec().usageMessage().hidden(false));
-        line.getCommandSpec().version("chronik " + Version.text());
+        line.getCommandSpec().version("chronik " + Version.withCommit());
         ErrorReporter errors = new ErrorReporter();
         return line.setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors)

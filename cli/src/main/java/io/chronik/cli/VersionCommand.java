@@ -28,10 +28,11 @@ final class VersionCommand implements Callable<Integer> {
         versions.put("chronik", Version.text());
         versions.put("kafka", Version.ofProtocol());
         versions.put("java", Runtime.version().toString());
+        versions.put("commit", Version.commit());
         output.show(
                 versions,
-                out -> out.println("chronik " + Version.text() + " (Kafka protocol " + Version.ofProtocol() + ", Java "
-                        + Runtime.version() + ")"));
+                out -> out.println("chronik " + Version.withCommit() + " (Kafka protocol " + Version.ofProtocol()
+                        + ", Java " + Runtime.version() + ")"));
         return 0;
     }
 }

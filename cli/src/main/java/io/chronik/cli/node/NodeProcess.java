@@ -118,7 +118,7 @@ public final class NodeProcess {
     }
 
     private void banner() {
-        out.println("Chronik " + Version.text() + ", node " + config.nodeId() + ", data in "
+        out.println("Chronik " + Version.withCommit() + ", node " + config.nodeId() + ", data in "
                 + config.storage().directory().toAbsolutePath().normalize());
         out.flush();
     }
