@@ -50,6 +50,17 @@ public final class Chronik implements Callable<Integer> {
     }
 
     public static void main(String[] args) {
+        try {
+            execute(args);
+        } catch (Error failure) {
+            // Other threads would keep the process alive. Only the JDK is used, because any jar may be missing.
+            System.err.println("chronik: " + failure + "; check the Java runtime and the jars of this installation");
+            if (List.of(args).contains("--debug")) failure.printStackTrace(System.err);
+            System.exit(1);
+        }
+    }
+
+    private static void execute(String[] args) {
         prepare(args);
         PrintWriter out = Terminal.OUT.writer();
         PrintWriter err = Terminal.ERR.writer();

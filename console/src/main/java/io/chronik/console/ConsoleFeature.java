@@ -44,6 +44,11 @@ public final class ConsoleFeature implements Feature {
     }
 
     @Override
+    public boolean isOptional() {
+        return true;
+    }
+
+    @Override
     public boolean isEnabled(NodeSettings settings) {
         return !settings.text(SETTING).orElse("off").equals("off");
     }
@@ -53,7 +58,6 @@ public final class ConsoleFeature implements Feature {
         Router router = context.router();
         boolean isReadOnly =
                 context.config().settings().text(SETTING).orElse("").equals("read-only");
-        if (isReadOnly) router.rejectWrites("this console is read-only (" + SETTING + ")");
         router.add(
                 List.of(Route.get("/", AccessLevel.PUBLIC, "Returns the console's page to a client that accepts HTML.")
                         .onlyIf(ConsoleFeature::acceptsHtml)

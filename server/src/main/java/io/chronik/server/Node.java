@@ -66,7 +66,7 @@ public final class Node implements AutoCloseable {
             ServingContext serving = registered.serve(aroundRequests, stallProtection);
             stallProtection.onServing(quorum);
             return new Node(lifecycle, configured, serving);
-        } catch (Exception failure) {
+        } catch (Throwable failure) {
             stop(lifecycle, readiness);
             RuntimeException explained = StartChecks.explained(failure);
             if (!(explained.getCause() instanceof RejoinNeeded rejoin)) throw explained;

@@ -7,6 +7,7 @@ import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
+import io.chronik.server.isolation.FeatureGuard;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Adds client metrics and the list of clients to a node. The rest is loaded by the first client or scrape.
@@ -17,8 +18,15 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
+    public boolean isOptional() {
+        return true;
+    }
+
+    @Override
     public void install(ClusterContext cluster) {
-        Lazy<NodeTelemetry> telemetry = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeTelemetry(cluster)));
+        FeatureGuard guard = cluster.node().guard();
+        Lazy<NodeTelemetry> telemetry = new Lazy<>(() -> guard.build(() -> new NodeTelemetry(cluster)));
+        cluster.node().lifecycle().onStop(telemetry);
         ApiRegistry apis = cluster.apis();
         // A node that tracks no clients still asks the others.
         Extensions.serve(cluster, ClientQuery.TAG, () -> telemetry.get().directory());

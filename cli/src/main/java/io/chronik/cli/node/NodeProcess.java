@@ -4,7 +4,6 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Version;
 import io.chronik.cli.seed.Demo;
-import io.chronik.console.ConsoleFeature;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.Node;
@@ -13,6 +12,7 @@ import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.isolation.Causes;
 import io.chronik.server.startup.StartFailure;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /// Runs a node as a process: starts it, prints the ready line, stops it on a signal, and halts on a fatal failure.
 ///
@@ -60,11 +61,12 @@ public final class NodeProcess {
         long startedNs = System.nanoTime();
         banner();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
         Node started = start();
         try {
             open(started, startedNs);
             ReadyHook.run(System.getenv());
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             node = null; // Otherwise the shutdown hook would exit with 0.
             started.close();
             throw failure;
@@ -72,6 +74,20 @@ public final class NodeProcess {
         runDemo();
         awaitSignal();
         return 0;
+    }
+
+    /// The start may be waiting for a thread that an error has ended.
+    private void onUncaught(Thread thread, Throwable failure) {
+        boolean endsStart = starting && failure instanceof Error;
+        try {
+            LoggerFactory.getLogger(NodeProcess.class)
+                    .atError()
+                    .addKeyValue("thread", thread.getName())
+                    .setCause(failure)
+                    .log(endsStart ? "fatal: a thread has failed during the start" : "a thread has failed");
+        } finally {
+            if (endsStart) end();
+        }
     }
 
     private void open(Node started, long startedNs) {
@@ -84,7 +100,7 @@ public final class NodeProcess {
             demo = made;
         }
         announce(started, startedNs);
-        if (new ConsoleFeature().isEnabled(config.settings()))
+        if (!config.settings().text("chronik.console").orElse("off").equals("off"))
             started.httpAddress()
                     .ifPresent(address -> out.println("Console: " + consoleAt(address, started.context())));
         if (hasDemo) out.println("Demo: " + Demo.WHAT);
@@ -109,6 +125,8 @@ public final class NodeProcess {
         } catch (RuntimeException e) {
             out.println("The demo stopped: " + AdminResults.reason(e));
             out.flush();
+        } catch (Error e) {
+            note("the demo stopped: " + Causes.describe(e));
         }
     }
 

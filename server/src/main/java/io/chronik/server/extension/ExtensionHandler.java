@@ -4,10 +4,13 @@ import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.Caller;
 import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.response.ErrorResponses;
 import io.chronik.server.security.NodeSecurity;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -25,11 +28,13 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
 
     private final SenderService<Q, A> service;
     private final NodeSecurity security;
+    private final FeatureGuard guard;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-    ExtensionHandler(SenderService<Q, A> service, NodeSecurity security) {
+    ExtensionHandler(SenderService<Q, A> service, NodeSecurity security, FeatureGuard guard) {
         this.service = service;
         this.security = security;
+        this.guard = guard;
     }
 
     /// Blocks, so call it on a virtual thread.
@@ -39,7 +44,7 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
         try {
             response = admit(request);
         } catch (RuntimeException failure) {
-            response = ExtensionErrors.responseOf(failure);
+            response = errorOf(failure);
         }
         request.reply(new DescribeClusterResponse(response));
     }
@@ -70,13 +75,18 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
         try {
             response = service.handle(request, new Sender(caller, permissions, carrier.connection()));
         } catch (RuntimeException failure) {
-            DescribeClusterResponseData error = ExtensionErrors.responseOf(failure);
+            DescribeClusterResponseData error = errorOf(failure);
             if (AdminChange.isUncertain(Errors.forCode(error.errorCode())))
                 audit(caller, service.changes(request, error.errorCode()));
             return error;
         }
         audit(caller, service.changes(request, response));
         return service.extension().response(response);
+    }
+
+    private DescribeClusterResponseData errorOf(RuntimeException failure) {
+        boolean isForGuard = guard.isOptional() && !(ErrorResponses.causeOf(failure) instanceof ApiException);
+        return ExtensionErrors.responseOf(isForGuard ? guard.onRequestFailed(failure) : failure);
     }
 
     private void audit(Caller caller, List<AdminChange> changes) {

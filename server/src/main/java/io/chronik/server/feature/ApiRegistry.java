@@ -6,6 +6,9 @@ import io.chronik.server.api.RequestObserver;
 import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.startup.StartFailure;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -16,13 +19,19 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /// request needs, and every registered API is advertised in ApiVersions.
 public final class ApiRegistry {
     private final AuthorizationTable table;
-    private final Map<ApiKeys, ApiHandler> forClients = new EnumMap<>(ApiKeys.class);
-    private final Map<ApiKeys, ApiHandler> forNodes = new EnumMap<>(ApiKeys.class);
-    private final Map<Integer, ApiHandler> clientExtensions = new HashMap<>();
-    private final Map<Integer, ApiHandler> nodeExtensions = new HashMap<>();
-    private BatchCheck.Source batchChecks = BatchCheck.Source.NONE;
-    private RequestObserver observer = RequestObserver.NONE;
-    private boolean frozen;
+    private final Registered all;
+    private final FeatureGuard guard;
+
+    /// Shared by the views of all features.
+    private static final class Registered {
+        final Map<ApiKeys, ApiHandler> forClients = new EnumMap<>(ApiKeys.class);
+        final Map<ApiKeys, ApiHandler> forNodes = new EnumMap<>(ApiKeys.class);
+        final Map<Integer, ApiHandler> clientExtensions = new HashMap<>();
+        final Map<Integer, ApiHandler> nodeExtensions = new HashMap<>();
+        BatchCheck.Source batchChecks = BatchCheck.Source.NONE;
+        RequestObserver observer = RequestObserver.NONE;
+        boolean frozen;
+    }
 
     /// The handlers of all features, by API.
     ///
@@ -36,15 +45,25 @@ public final class ApiRegistry {
             RequestObserver observer) {}
 
     public ApiRegistry(AuthorizationTable table) {
+        this(table, new Registered(), FeatureGuard.REQUIRED);
+    }
+
+    private ApiRegistry(AuthorizationTable table, Registered all, FeatureGuard guard) {
         this.table = table;
+        this.all = all;
+        this.guard = guard;
+    }
+
+    ApiRegistry guardedBy(FeatureGuard feature) {
+        return new ApiRegistry(table, all, feature);
     }
 
     /// Serves the API that `authorization` names on the client listeners. `handler` sees only the parts of a request
     /// that the client is authorized for.
     public void add(ApiAuthorization<?, ?> authorization, ApiHandler handler) {
         ApiKeys api = authorization.api();
-        if (frozen) throw new IllegalStateException(api + " must be registered during the install phase");
-        if (forClients.putIfAbsent(api, handler) != null)
+        if (all.frozen) throw new IllegalStateException(api + " must be registered during the install phase");
+        if (all.forClients.putIfAbsent(api, GuardedRequest.around(handler, guard)) != null)
             throw new IllegalArgumentException(api + " is registered twice");
         table.add(authorization);
     }
@@ -53,50 +72,61 @@ public final class ApiRegistry {
     /// advertises its APIs before features are installed, so [Apis][io.chronik.server.api.Apis] must list this one.
     public void addInterBroker(ApiAuthorization<?, ?> authorization, ApiHandler handler) {
         add(authorization, handler);
-        forNodes.put(authorization.api(), handler);
+        all.forNodes.put(authorization.api(), GuardedRequest.around(handler, guard));
     }
 
     /// Serves a [protocol extension][ProtocolExtensions] on the client listeners. Every authenticated client reaches
     /// `handler`, which must authorize the request itself.
     public void addExtension(int tag, ApiHandler handler) {
-        register(clientExtensions, tag, handler);
+        register(all.clientExtensions, tag, handler);
     }
 
     /// Serves a [protocol extension][ProtocolExtensions] to other nodes only.
     public void addInterBrokerExtension(int tag, ApiHandler handler) {
-        register(nodeExtensions, tag, handler);
+        register(all.nodeExtensions, tag, handler);
     }
 
     private void register(Map<Integer, ApiHandler> extensions, int tag, ApiHandler handler) {
-        if (frozen) throw new IllegalStateException("tag " + tag + " must be registered during the install phase");
-        if (extensions.putIfAbsent(tag, handler) != null)
+        if (all.frozen) throw new IllegalStateException("tag " + tag + " must be registered during the install phase");
+        if (extensions.putIfAbsent(tag, GuardedRequest.around(handler, guard)) != null)
             throw new IllegalArgumentException("tag " + tag + " is registered twice");
     }
 
     /// Checks produced batches before they are appended. Only one feature can do so.
     public void checkBatchesWith(BatchCheck.Source checks) {
-        if (frozen) throw new IllegalStateException("batch checks must be registered during the install phase");
-        if (!batchChecks.equals(BatchCheck.Source.NONE))
+        if (guard.isOptional()) throw new StartFailure(guard.name() + " checks batches, so it cannot be optional");
+        if (all.frozen) throw new IllegalStateException("batch checks must be registered during the install phase");
+        if (!all.batchChecks.equals(BatchCheck.Source.NONE))
             throw new IllegalArgumentException("batch checks are registered twice");
-        batchChecks = checks;
+        all.batchChecks = checks;
     }
 
     /// Watches all requests on the client listeners. Only one feature can do so.
     public void observeWith(RequestObserver added) {
-        if (frozen) throw new IllegalStateException("an observer must be registered during the install phase");
-        if (!observer.equals(RequestObserver.NONE)) throw new IllegalArgumentException("two observers are registered");
-        observer = added;
+        if (all.frozen) throw new IllegalStateException("an observer must be registered during the install phase");
+        if (!all.observer.equals(RequestObserver.NONE)) throw new IllegalArgumentException("two observers are registered");
+        all.observer = guard.isOptional() ? request -> observe(added, request) : added;
+    }
+
+    /// The request is not the feature's own, so it goes on whatever happens.
+    private ClientRequest observe(RequestObserver observer, ClientRequest request) {
+        try {
+            return guard.isDisabled() ? request : observer.observe(request);
+        } catch (Throwable failure) {
+            var _ = guard.onRequestFailed(failure);
+            return request;
+        }
     }
 
     /// Ends registration. The node calls this after the install phase.
     public Handlers freeze() {
-        frozen = true;
+        all.frozen = true;
         return new Handlers(
-                Collections.unmodifiableMap(forClients),
-                Collections.unmodifiableMap(forNodes),
-                new ProtocolExtensions(clientExtensions),
-                new ProtocolExtensions(nodeExtensions),
-                batchChecks,
-                observer);
+                Collections.unmodifiableMap(all.forClients),
+                Collections.unmodifiableMap(all.forNodes),
+                new ProtocolExtensions(all.clientExtensions),
+                new ProtocolExtensions(all.nodeExtensions),
+                all.batchChecks,
+                all.observer);
     }
 }

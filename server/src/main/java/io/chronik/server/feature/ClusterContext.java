@@ -5,6 +5,7 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.impersonation.InternalClient;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.peer.PeerAddresses;
@@ -37,5 +38,22 @@ public record ClusterContext(
 
     public int nodeId() {
         return node.config().nodeId();
+    }
+
+    ClusterContext guardedBy(FeatureGuard guard) {
+        if (!guard.isOptional()) return this;
+        return new ClusterContext(
+                node.guardedBy(guard),
+                apis.guardedBy(guard),
+                coordinators,
+                new GuardedMetadata(metadata, guard),
+                replicas,
+                peers,
+                peerAddresses,
+                clientAddresses,
+                client,
+                security,
+                memory,
+                sampler);
     }
 }

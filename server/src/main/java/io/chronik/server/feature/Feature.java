@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 /// | [#prepare] | is registered and has its replicas, but serves no client | work that clients must wait for |
 /// | [#start] | serves clients | background work |
 ///
-/// An exception from a phase fails the start. To be stopped, a feature passes what it opens to [Lifecycle#onStop]:
-/// the node then unwinds the phases in reverse, also after a failed start.
+/// An exception from a phase fails the start, unless the feature is [optional][#isOptional]. To be stopped, a feature
+/// passes what it opens to [Lifecycle#onStop]: the node then unwinds the phases in reverse, also after a failed start.
 ///
 /// A feature declares its settings as data, in `META-INF/chronik/broker.tsv`, `topic.tsv` or `group.tsv` of its jar.
 /// Validation, DescribeConfigs, shell completion and the generated reference all read these tables.
@@ -29,6 +29,16 @@ import java.util.function.Consumer;
 public interface Feature {
     /// A short, unique name. Within a phase, features are called in the order of their names.
     String name();
+
+    /// Whether records are safe and can flow without this feature. If so, its failures go to its
+    /// [guard][NodeContext#guard], and stop neither the node nor its start. Only an operator's mistake still fails the
+    /// start: a `ConfigProblem`, a `BindFailure` or a `StartFailure`.
+    ///
+    /// The contexts guard its routes, handlers, metadata listeners, lanes, metrics and health checks. It must run its
+    /// own threads and any other callback through the guard, and cannot have a coordinator or check batches.
+    default boolean isOptional() {
+        return false;
+    }
 
     /// Adds a message to `problems` for each combination of settings that the feature cannot run with. Single values
     /// have been validated against the tables already. Called while the configuration is loaded.

@@ -1,11 +1,14 @@
 package io.chronik.server.feature;
 
+import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.startup.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -13,15 +16,21 @@ import java.util.function.Consumer;
 public final class Features {
     private final List<Feature> all;
 
-    private Features(List<Feature> all) {
+    /// Those of the optional features, by name. [#enabledBy] makes them anew for each start.
+    private final Map<String, FeatureGuard> guards;
+
+    private interface Phase {
+        void run(Feature feature, FeatureGuard guard) throws Exception;
+    }
+
+    private Features(List<Feature> all, Map<String, FeatureGuard> guards) {
         this.all = all;
+        this.guards = guards;
     }
 
     /// New instances of all features on the class path.
     public static Features discover() {
-        List<Feature> found = new ArrayList<>();
-        ServiceLoader.load(Feature.class, Feature.class.getClassLoader()).forEach(found::add);
-        return of(found);
+        return of(FeatureDiscovery.on(Feature.class.getClassLoader()));
     }
 
     /// @throws IllegalArgumentException if two features have the same name
@@ -34,11 +43,18 @@ public final class Features {
         List<Feature> ordered = new ArrayList<>();
         for (Feature feature : byName.values())
             ordered.add(feature instanceof SecurityProvider ? 0 : ordered.size(), feature);
-        return new Features(List.copyOf(ordered));
+        return new Features(List.copyOf(ordered), Map.of());
     }
 
     public void checkSettings(NodeSettings settings, List<String> problems) {
-        for (Feature feature : all) feature.checkSettings(settings, problems);
+        for (Feature feature : all) {
+            try {
+                feature.checkSettings(settings, problems);
+            } catch (Throwable failure) {
+                // The start repeats the check, and disables the feature.
+                if (stopsStart(feature, failure)) throw failure;
+            }
+        }
     }
 
     /// The features that run with these settings.
@@ -46,16 +62,25 @@ public final class Features {
     /// @throws StartFailure unless exactly one of them is a [SecurityProvider]
     public Features enabledBy(NodeSettings settings) {
         List<Feature> enabled = new ArrayList<>();
+        Map<String, FeatureGuard> fresh = new TreeMap<>();
         int providers = 0;
         for (Feature feature : all) {
-            if (!feature.isEnabled(settings)) continue;
+            FeatureGuard guard = isOptional(feature) ? new FeatureGuard(feature.name()) : FeatureGuard.REQUIRED;
+            try {
+                if (!feature.isEnabled(settings)) continue;
+                if (guard.isOptional()) feature.checkSettings(settings, new ArrayList<>());
+            } catch (Throwable failure) {
+                if (stopsStart(feature, failure)) throw failure;
+                guard.disable(failure);
+            }
+            if (guard.isOptional()) fresh.put(feature.name(), guard);
             enabled.add(feature);
             if (feature instanceof SecurityProvider) providers++;
         }
         if (providers != 1)
             throw new StartFailure("a node needs exactly one security provider, but found " + providers
                     + "; check that the chronik-security jar is on the class path, or reinstall Chronik");
-        return new Features(List.copyOf(enabled));
+        return new Features(List.copyOf(enabled), fresh);
     }
 
     /// Only valid on the result of [#enabledBy].
@@ -63,19 +88,62 @@ public final class Features {
         return (SecurityProvider) all.getFirst();
     }
 
+    /// A feature that has failed is still configured and installed, so that its requests get the cause.
     public void configure(NodeContext node) throws Exception {
-        for (Feature feature : all) feature.configure(node);
+        run((feature, guard) -> feature.configure(node.guardedBy(guard)));
+        node.health().add(this::findings);
+        node.metrics().register(this::collect);
     }
 
     public void install(ClusterContext cluster) throws Exception {
-        for (Feature feature : all) feature.install(cluster);
+        run((feature, guard) -> feature.install(cluster.guardedBy(guard)));
     }
 
     public void prepare(ClusterContext cluster, Consumer<String> waitsFor) throws Exception {
-        for (Feature feature : all) feature.prepare(cluster, waitsFor);
+        run((feature, guard) -> {
+            if (!guard.isDisabled()) feature.prepare(cluster.guardedBy(guard), waitsFor);
+        });
     }
 
     public void start(ServingContext serving) throws Exception {
-        for (Feature feature : all) feature.start(serving);
+        run((feature, guard) -> {
+            if (!guard.isDisabled())
+                feature.start(new ServingContext(serving.cluster().guardedBy(guard), serving.obstacle()));
+        });
+    }
+
+    private void run(Phase phase) throws Exception {
+        for (Feature feature : all) {
+            FeatureGuard guard = guards.getOrDefault(feature.name(), FeatureGuard.REQUIRED);
+            try {
+                phase.run(feature, guard);
+            } catch (Throwable failure) {
+                if (stopsStart(feature, failure)) throw failure;
+                guard.disable(failure);
+            }
+        }
+    }
+
+    private static boolean stopsStart(Feature feature, Throwable failure) {
+        return !isOptional(feature)
+                || failure instanceof ConfigProblem
+                || failure instanceof BindFailure
+                || failure instanceof StartFailure;
+    }
+
+    private static boolean isOptional(Feature feature) {
+        return feature.isOptional() && !(feature instanceof SecurityProvider);
+    }
+
+    private List<String> findings() {
+        return guards.values().stream().flatMap(guard -> guard.finding().stream()).toList();
+    }
+
+    private void collect(MetricFamilies families) {
+        var failed = families.gauge(
+                "chronik_feature_failed",
+                "1 if an optional feature is disabled after a failure, or cannot start its process. Health has the cause.",
+                "feature");
+        guards.forEach((name, guard) -> failed.add(guard.finding().isPresent() ? 1 : 0, name));
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.server.feature;
 
+import io.chronik.server.isolation.FeatureFailure;
+import io.chronik.server.isolation.FeatureGuard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -10,12 +12,35 @@ public final class HealthChecks {
     /// The read-only setting through which DescribeConfigs reports the findings, one per line.
     public static final String SETTING = "chronik.health.findings";
 
-    private final List<Supplier<List<String>>> checks = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<String>>> checks;
+    private final FeatureGuard guard;
+
+    public HealthChecks() {
+        this(new CopyOnWriteArrayList<>(), FeatureGuard.REQUIRED);
+    }
+
+    private HealthChecks(List<Supplier<List<String>>> checks, FeatureGuard guard) {
+        this.checks = checks;
+        this.guard = guard;
+    }
+
+    HealthChecks guardedBy(FeatureGuard feature) {
+        return new HealthChecks(checks, feature);
+    }
 
     /// `check` returns one sentence for each current problem: what is wrong, and what to do about it. It is called
     /// on a worker thread whenever a client describes this node's configuration, so it must be quick.
     public void add(Supplier<List<String>> check) {
-        checks.add(check);
+        checks.add(guard.isOptional() ? () -> guarded(check) : check);
+    }
+
+    private List<String> guarded(Supplier<List<String>> check) {
+        try {
+            return guard.isDisabled() ? List.of() : check.get();
+        } catch (Throwable failure) {
+            FeatureFailure told = guard.onRequestFailed(failure);
+            return told.isDisabled() ? List.of() : List.of(String.valueOf(told.getMessage()));
+        }
     }
 
     public List<String> findings() {

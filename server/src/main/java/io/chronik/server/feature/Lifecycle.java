@@ -25,7 +25,7 @@ public final class Lifecycle implements AutoCloseable {
         for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
             try {
                 part.close();
-            } catch (Exception failure) {
+            } catch (Throwable failure) {
                 LOG.atError().setCause(failure).log("a part of the node did not close cleanly");
             }
         }

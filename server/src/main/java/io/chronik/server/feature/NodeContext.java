@@ -2,6 +2,7 @@ package io.chronik.server.feature;
 
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.http.Router;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.metrics.NodeMetrics;
 
@@ -9,5 +10,25 @@ import io.chronik.server.metrics.NodeMetrics;
 ///
 /// @param lanes creates serial executors, and runs blocking and periodic work on the node's shared threads
 /// @param router the routes of the HTTP port. They are served while the node is still starting.
+/// @param guard takes the failures of an [optional][Feature#isOptional] feature
 public record NodeContext(
-        NodeConfig config, Lanes lanes, Router router, NodeMetrics metrics, HealthChecks health, Lifecycle lifecycle) {}
+        NodeConfig config,
+        Lanes lanes,
+        Router router,
+        NodeMetrics metrics,
+        HealthChecks health,
+        Lifecycle lifecycle,
+        FeatureGuard guard) {
+
+    NodeContext guardedBy(FeatureGuard feature) {
+        if (!feature.isOptional()) return this;
+        return new NodeContext(
+                config,
+                lanes.guardedBy(feature),
+                router.guardedBy(feature),
+                metrics.guardedBy(feature),
+                health.guardedBy(feature),
+                lifecycle,
+                feature);
+    }
+}

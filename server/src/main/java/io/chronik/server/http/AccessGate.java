@@ -53,6 +53,18 @@ final class AccessGate {
         return access.needsUser() ? authenticator().authenticate(request) : KafkaPrincipal.ANONYMOUS;
     }
 
+    /// Whether the request could use a route that needs a user.
+    boolean isUser(Request request, boolean isSafeHost) {
+        if (!canAuthenticate()) return false;
+        try {
+            CrossSiteCheck.requireSameOrigin(request, isSafeHost);
+            var _ = authenticator().authenticate(request);
+            return true;
+        } catch (HttpError _) {
+            return false;
+        }
+    }
+
     private void authorizeMonitoring(Request request) {
         switch (monitoring.authorize(request.path(), HttpCredentials.of(request))) {
             case ALLOWED -> {}

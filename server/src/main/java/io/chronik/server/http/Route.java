@@ -2,6 +2,7 @@ package io.chronik.server.http;
 
 import io.chronik.server.http.protocol.Request;
 import io.chronik.server.http.protocol.Response;
+import io.chronik.server.isolation.FeatureGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class Route {
     private final boolean allowsAnyHost;
     private final @Nullable Function<String, ?> whileNotReady;
     private final Function<Call, ?> handler;
+    private final FeatureGuard guard;
 
     private Route(Builder builder, Function<Call, ?> handler) {
         this.method = builder.method;
@@ -62,9 +64,27 @@ public final class Route {
         this.allowsAnyHost = builder.allowsAnyHost;
         this.whileNotReady = builder.whileNotReady;
         this.handler = handler;
+        this.guard = FeatureGuard.REQUIRED;
         for (String name : path.parameterNames())
             if (parameters.stream().noneMatch(parameter -> parameter.name().equals(name)))
                 throw new IllegalArgumentException("route " + this + " does not declare its parameter " + name);
+    }
+
+    /// `route` as one of an optional feature.
+    Route(Route route, FeatureGuard guard) {
+        this.method = route.method;
+        this.path = route.path;
+        this.access = route.access;
+        this.description = route.description;
+        this.parameters = route.parameters;
+        this.bodyTypes = route.bodyTypes;
+        this.errors = route.errors;
+        this.condition = route.condition;
+        this.allowsAnyPrefix = route.allowsAnyPrefix;
+        this.allowsAnyHost = route.allowsAnyHost;
+        this.whileNotReady = route.whileNotReady;
+        this.handler = route.handler;
+        this.guard = guard;
     }
 
     /// Also serves HEAD.
@@ -114,6 +134,10 @@ public final class Route {
 
     public ErrorFormat errors() {
         return errors;
+    }
+
+    FeatureGuard guard() {
+        return guard;
     }
 
     boolean appliesTo(Request request) {

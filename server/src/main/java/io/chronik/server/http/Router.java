@@ -13,10 +13,13 @@ import io.chronik.server.http.protocol.HttpError;
 import io.chronik.server.http.protocol.Pause;
 import io.chronik.server.http.protocol.Request;
 import io.chronik.server.http.protocol.Response;
+import io.chronik.server.isolation.FeatureFailure;
+import io.chronik.server.isolation.FeatureGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +36,7 @@ import org.slf4j.LoggerFactory;
 ///     2 API routes: node started, same origin       503, 403
 ///     3 method                                      405
 ///     4 access level (AccessGate)                   401, 403, 415
-///     5 API routes: preconditions, node ready       412, 503
+///     5 feature enabled; API: preconditions, ready  412, 503
 ///     6 API routes: parameters                      400
 ///     7 handler                                     its HttpError, the status of its Kafka error, or 500
 public final class Router implements HttpApi {
@@ -43,23 +46,48 @@ public final class Router implements HttpApi {
 
     private final int nodeId;
     private final Supplier<Optional<String>> notReadyReason;
-    private final RouteTable table = new RouteTable();
-    private final AccessGate gate = new AccessGate();
-    private final ResponseBuffers buffers =
-            ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
-
-    private volatile @Nullable Mount mount;
-    private volatile @Nullable Lazy<Fallback> fallback;
+    private final RouteTable table;
+    private final AccessGate gate;
+    private final ResponseBuffers buffers;
+    private final AtomicReference<@Nullable Mount> mount;
+    private final AtomicReference<@Nullable Lazy<Fallback>> fallback;
+    private final FeatureGuard guard;
 
     /// `notReadyReason` tells why the node serves no Kafka clients at the moment.
     public Router(int nodeId, Supplier<Optional<String>> notReadyReason) {
         this.nodeId = nodeId;
         this.notReadyReason = notReadyReason;
+        table = new RouteTable();
+        gate = new AccessGate();
+        buffers = ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
+        mount = new AtomicReference<>();
+        fallback = new AtomicReference<>();
+        guard = FeatureGuard.REQUIRED;
+    }
+
+    private Router(Router shared, FeatureGuard guard) {
+        this.guard = guard;
+        nodeId = shared.nodeId;
+        notReadyReason = shared.notReadyReason;
+        table = shared.table;
+        gate = shared.gate;
+        buffers = shared.buffers;
+        mount = shared.mount;
+        fallback = shared.fallback;
+    }
+
+    /// The same router for an optional feature. The routes that it adds respond with status 503 once it is disabled.
+    public Router guardedBy(FeatureGuard feature) {
+        return new Router(this, feature);
     }
 
     /// @throws IllegalStateException if a request could match one of these routes and another one
     public void add(List<Route> routes) {
-        routes.forEach(table::add);
+        guarded(routes).forEach(table::add);
+    }
+
+    private List<Route> guarded(List<Route> routes) {
+        return routes.stream().map(route -> new Route(route, guard)).toList();
     }
 
     /// Reserves everything at and below `pathPrefixes` for routes that the first such request builds. A feature that
@@ -67,31 +95,39 @@ public final class Router implements HttpApi {
     ///
     /// @throws IllegalStateException if another route or prefix overlaps one of these prefixes
     public void addLazily(List<String> pathPrefixes, Supplier<List<Route>> routes) {
-        table.addLazily(pathPrefixes, routes);
+        table.addLazily(pathPrefixes, () -> guarded(guard.build(routes)));
     }
 
     /// @throws IllegalStateException if a route overlaps the mount's prefixes, or an API is mounted already
     public void mount(Mount api) {
-        if (mount != null) throw new IllegalStateException("only one API can be mounted");
+        if (mount.get() != null) throw new IllegalStateException("only one API can be mounted");
         table.addLazily(api.pathPrefixes(), List::of);
-        mount = api;
+        mount.set(api);
     }
 
     /// Offers `api` the requests that neither a route nor the mounted API takes. The first such request builds it.
     ///
     /// @throws IllegalStateException if there is a fallback already
     public void fallBackTo(Supplier<Fallback> api) {
-        if (fallback != null) throw new IllegalStateException("there can be only one fallback");
-        fallback = new Lazy<>(api);
+        if (fallback.get() != null) throw new IllegalStateException("there can be only one fallback");
+        fallback.set(new Lazy<>(() -> {
+            try {
+                Fallback built = guard.build(api);
+                return new Fallback(guarded(built.routes()), built.rejection());
+            } catch (FeatureFailure _) {
+                // Nothing tells its paths from unknown ones.
+                return new Fallback(List.of(), _ -> Optional.empty());
+            }
+        }));
     }
 
     public Optional<Mount> mounted() {
-        return Optional.ofNullable(mount);
+        return Optional.ofNullable(mount.get());
     }
 
     /// All routes, including those that were not built yet.
     public List<Route> routes() {
-        Lazy<Fallback> last = fallback;
+        Lazy<Fallback> last = fallback.get();
         return last == null
                 ? table.all()
                 : Stream.concat(table.all().stream(), last.get().routes().stream())
@@ -125,14 +161,21 @@ public final class Router implements HttpApi {
 
     @Override
     public Response reject(HttpError error, String path) {
-        Mount api = mount;
+        Mount api = mount.get();
         return api != null && api.owns(path) ? api.onHttpPort().get().reject(error, path) : error.toResponse(path);
     }
 
-    /// Never reveals the cause of an unexpected failure to the client.
     @Override
     public Response respond(Request request, boolean isSafeHost) {
-        Mount api = mount;
+        try {
+            return dispatch(request, isSafeHost);
+        } catch (RuntimeException | Error failure) {
+            return unexpected(failure, request, isSafeHost).toResponse(request.path());
+        }
+    }
+
+    private Response dispatch(Request request, boolean isSafeHost) {
+        Mount api = mount.get();
         List<Match> matches = table.find(request);
         if (api != null
                 && (api.owns(request.path())
@@ -143,7 +186,7 @@ public final class Router implements HttpApi {
     }
 
     private Response fallBack(Request request, boolean isSafeHost) {
-        Lazy<Fallback> last = fallback;
+        Lazy<Fallback> last = fallback.get();
         if (last == null) return notFound(request);
         List<Match> matches = RouteTable.match(last.get().routes(), request.path(), request);
         Optional<Response> rejection =
@@ -166,15 +209,26 @@ public final class Router implements HttpApi {
             }
             if (!route.hasMethodOf(request)) return Response.allowing(request, allowedMethods(matches));
             Object result = run(match, request, gate.admit(route, request, isSafeHost));
-            return result instanceof Response response ? response : json(result);
+            return result instanceof Response response ? GuardedBody.around(response, route.guard()) : json(result);
         } catch (HttpError error) {
             return failed(route, error);
         } catch (Failure failure) {
             return failed(route, KafkaErrorStatus.of(failure));
-        } catch (RuntimeException e) {
-            LOG.atError().addKeyValue("path", request.path()).setCause(e).log("HTTP request failed");
-            return failed(route, new HttpError(500, "internal error; see the node's log"));
+        } catch (RuntimeException | Error failure) {
+            Throwable told = route.guard().isOptional() ? route.guard().onRequestFailed(failure) : failure;
+            return failed(route, unexpected(told, request, isSafeHost));
         }
+    }
+
+    /// Reveals the cause only for an optional feature, and only to a user of the API.
+    private HttpError unexpected(Throwable failure, Request request, boolean isSafeHost) {
+        String hidden = "internal error; see the node's log";
+        if (failure instanceof FeatureFailure known)
+            return new HttpError(
+                    known.isDisabled() ? 503 : 500,
+                    gate.isUser(request, isSafeHost) ? String.valueOf(known.getMessage()) : hidden);
+        LOG.atError().addKeyValue("path", request.path()).setCause(failure).log("HTTP request failed");
+        return new HttpError(500, hidden);
     }
 
     private Response index(Request request) {
@@ -206,6 +260,7 @@ public final class Router implements HttpApi {
 
     private Object run(Match match, Request request, KafkaPrincipal principal) {
         Route route = match.route();
+        route.guard().requireEnabled();
         Call call = new Call(request, principal, route.parameters(), match.pathValues());
         if (!route.access().isApi()) return route.handle(call);
         if (!request.isRead() && (request.failsIfMatch() || request.failsIfNoneMatch()))

@@ -1,7 +1,9 @@
 package io.chronik.server.lane;
 
 import io.chronik.base.Lane;
+import io.chronik.server.isolation.FeatureGuard;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,30 +25,52 @@ import org.slf4j.LoggerFactory;
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
 
-    private final ThreadCounts counts = ThreadCounts.ofThisProcess();
-    private final java.util.concurrent.ExecutorService workers =
-            Executors.newFixedThreadPool(counts.workers(), named("chronik-worker-"));
+    private final ExecutorService workers;
+
     /// Its thread exists only while there is work.
-    private final ThreadPoolExecutor background = new ThreadPoolExecutor(
-            1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
+    private final ThreadPoolExecutor background;
+
     /// Its threads exist only while there is work. Its queue is bounded by the requests in flight.
-    private final ThreadPoolExecutor diskReaders = new ThreadPoolExecutor(
-            counts.diskReaders(),
-            counts.diskReaders(),
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            named("chronik-reader-"),
-            new ThreadPoolExecutor.DiscardPolicy());
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named("chronik-timer-"));
+    private final ThreadPoolExecutor diskReaders;
+
+    private final ScheduledThreadPoolExecutor timer;
     private final BiConsumer<String, Throwable> onFailure;
+    private final FeatureGuard guard;
 
     public Lanes(BiConsumer<String, Throwable> onFailure) {
         this.onFailure = onFailure;
+        guard = FeatureGuard.REQUIRED;
+        ThreadCounts counts = ThreadCounts.ofThisProcess();
+        workers = Executors.newFixedThreadPool(counts.workers(), named("chronik-worker-"));
+        background = new ThreadPoolExecutor(
+                1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
+        diskReaders = new ThreadPoolExecutor(
+                counts.diskReaders(),
+                counts.diskReaders(),
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                named("chronik-reader-"),
+                new ThreadPoolExecutor.DiscardPolicy());
+        timer = new ScheduledThreadPoolExecutor(1, named("chronik-timer-"));
         background.allowCoreThreadTimeOut(true);
         diskReaders.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private Lanes(Lanes shared, FeatureGuard guard) {
+        this.guard = guard;
+        onFailure = (_, failure) -> guard.disable(failure);
+        workers = shared.workers;
+        background = shared.background;
+        diskReaders = shared.diskReaders;
+        timer = shared.timer;
+    }
+
+    /// The same threads for an optional feature. An event or a task that throws disables it, and the node goes on.
+    public Lanes guardedBy(FeatureGuard feature) {
+        return new Lanes(this, feature);
     }
 
     /// `name` appears in error logs.
@@ -62,13 +86,17 @@ public final class Lanes implements AutoCloseable {
 
     /// For work that may block on the disk. Never interrupted.
     public Executor workers() {
-        return workers;
+        return guarded(workers);
     }
 
     /// For consumers' and followers' reads from the disk, which must delay neither the event loops nor the workers.
     /// Never interrupted. Tasks that arrive after [#close] are dropped.
     public Executor diskReaders() {
-        return diskReaders;
+        return guarded(diskReaders);
+    }
+
+    private Executor guarded(Executor threads) {
+        return guard.isOptional() ? task -> threads.execute(() -> guard.run(task)) : threads;
     }
 
     long nowMs() {
@@ -95,8 +123,9 @@ public final class Lanes implements AutoCloseable {
         schedule(
                 pauseMs,
                 () -> background.execute(() -> {
+                    if (guard.isDisabled()) return;
                     try {
-                        task.run();
+                        guard.run(task);
                     } catch (RuntimeException failure) {
                         LOG.atError().setCause(failure).log("background task failed; will retry");
                     }

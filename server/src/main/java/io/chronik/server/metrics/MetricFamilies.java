@@ -138,6 +138,14 @@ public final class MetricFamilies {
         snapshots.add(snapshot);
     }
 
+    /// Adds nothing if `collector` throws, or if its samples are invalid, which shows only when they are built.
+    void addAllOrNone(MetricCollector collector) {
+        MetricFamilies own = new MetricFamilies();
+        collector.collect(own);
+        for (MetricSnapshot snapshot : own.build()) snapshots.add(() -> snapshot);
+        definitions.addAll(own.definitions);
+    }
+
     List<Definition> definitions() {
         return List.copyOf(definitions);
     }

@@ -1,8 +1,11 @@
 package io.chronik.server.metrics;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.log.LogStore;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.metrics.MetricsSource.State;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -56,26 +60,67 @@ public final class NodeMetrics {
     }
 
     private final MetricsSource source;
-    private final RequestMeters requests = new RequestMeters();
-    private final TopicMeters topics = new TopicMeters();
-    private final StorageMeters storage = new StorageMeters();
-    private final ReplicationMeters replication = new ReplicationMeters();
-    private final SentinelMeters sentinel = new SentinelMeters();
-    private final CertificateMeters certificates = new CertificateMeters();
-    private final MessagesInMeter led = new MessagesInMeter();
-    private final RaftChannelMeters raftChannel = new RaftChannelMeters();
-    private final List<MetricCollector> collectors = new CopyOnWriteArrayList<>();
-    private volatile IntSupplier timeoutFactor = () -> 1;
-
-    private volatile Supplier<List<NodeMemory.Use>> memory = List::of;
+    private final RequestMeters requests;
+    private final TopicMeters topics;
+    private final StorageMeters storage;
+    private final ReplicationMeters replication;
+    private final SentinelMeters sentinel;
+    private final CertificateMeters certificates;
+    private final MessagesInMeter led;
+    private final RaftChannelMeters raftChannel;
+    private final List<MetricCollector> collectors;
+    private final AtomicReference<IntSupplier> timeoutFactor;
+    private final AtomicReference<Supplier<List<NodeMemory.Use>>> memory;
+    private final FeatureGuard guard;
 
     public NodeMetrics(MetricsSource source) {
         this.source = source;
+        guard = FeatureGuard.REQUIRED;
+        requests = new RequestMeters();
+        topics = new TopicMeters();
+        storage = new StorageMeters();
+        replication = new ReplicationMeters();
+        sentinel = new SentinelMeters();
+        certificates = new CertificateMeters();
+        led = new MessagesInMeter();
+        raftChannel = new RaftChannelMeters();
+        collectors = new CopyOnWriteArrayList<>();
+        timeoutFactor = new AtomicReference<>(() -> 1);
+        memory = new AtomicReference<>(List::of);
+    }
+
+    private NodeMetrics(NodeMetrics shared, FeatureGuard guard) {
+        this.guard = guard;
+        source = shared.source;
+        requests = shared.requests;
+        topics = shared.topics;
+        storage = shared.storage;
+        replication = shared.replication;
+        sentinel = shared.sentinel;
+        certificates = shared.certificates;
+        led = shared.led;
+        raftChannel = shared.raftChannel;
+        collectors = shared.collectors;
+        timeoutFactor = shared.timeoutFactor;
+        memory = shared.memory;
+    }
+
+    /// The same metrics for an optional feature. A scrape omits the samples of its collector if that fails.
+    public NodeMetrics guardedBy(FeatureGuard feature) {
+        return new NodeMetrics(this, feature);
     }
 
     /// Every scrape calls `collector` from now on. Any thread.
     public void register(MetricCollector collector) {
-        collectors.add(collector);
+        collectors.add(guard.isOptional() ? families -> collectGuarded(collector, families) : collector);
+    }
+
+    private void collectGuarded(MetricCollector collector, MetricFamilies families) {
+        try {
+            if (!guard.isDisabled()) families.addAllOrNone(collector);
+        } catch (Throwable failure) {
+            var _ = guard.onRequestFailed(failure);
+        }
     }
 
     public void watch(LogStore store) {
@@ -83,7 +128,7 @@ public final class NodeMetrics {
     }
 
     public void watch(NodeMemory limited) {
-        memory = limited::uses;
+        memory.set(limited::uses);
     }
 
     /// For [io.chronik.server.net.listener.SocketServer].
@@ -109,7 +154,7 @@ public final class NodeMetrics {
 
     /// Sets the source of the factor by which overload extends the session timeout.
     public void timeoutFactor(IntSupplier current) {
-        timeoutFactor = current;
+        timeoutFactor.set(current);
     }
 
     public CertificateMeter certificates() {
@@ -190,8 +235,8 @@ public final class NodeMetrics {
         families.gauge(
                         "chronik_overload_timeout_factor",
                         "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.")
-                .add(timeoutFactor.getAsInt());
-        MemoryMetrics.collect(families, memory.get());
+                .add(requireNonNull(timeoutFactor.get()).getAsInt());
+        MemoryMetrics.collect(families, requireNonNull(memory.get()).get());
         certificates.collect(families, Instant.now());
         raftChannel.collect(families);
         Jvm.THREADS.collect(families);

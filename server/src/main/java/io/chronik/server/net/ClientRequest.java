@@ -1,5 +1,6 @@
 package io.chronik.server.net;
 
+import java.util.ServiceConfigurationError;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -54,8 +55,11 @@ public interface ClientRequest {
         return () -> {
             try {
                 part.run();
-            } catch (RuntimeException | StackOverflowError failure) {
+            } catch (RuntimeException | StackOverflowError | LinkageError | ServiceConfigurationError failure) {
                 fail(failure);
+            } catch (Error failure) {
+                fail(failure); // The thread may die, but its client must not wait for it.
+                throw failure;
             }
         };
     }

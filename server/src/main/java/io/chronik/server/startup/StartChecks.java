@@ -3,6 +3,7 @@ package io.chronik.server.startup;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.isolation.Causes;
 import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.server.quorum.directory.NodeProperties;
 import java.io.IOException;
@@ -89,10 +90,13 @@ public final class StartChecks {
     }
 
     /// The failure as one line for the operator.
-    public static RuntimeException explained(Exception failure) {
+    public static RuntimeException explained(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof StartFailure known) return known;
+        if (cause instanceof Error)
+            return new StartFailure(
+                    "the node cannot start: " + Causes.describe(cause) + "; check its Java runtime and its jars", cause);
         String message = cause.getMessage();
         return new StartFailure(message == null ? cause.toString() : message, cause);
     }

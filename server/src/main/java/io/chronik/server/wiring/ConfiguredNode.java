@@ -5,6 +5,7 @@ import io.chronik.server.feature.Features;
 import io.chronik.server.feature.HealthChecks;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.ReservedPort;
@@ -55,7 +56,7 @@ public record ConfiguredNode(
         NodeHttp http = lifecycle.onStop(new NodeHttp(config, readiness));
         Lanes lanes = lifecycle.onStop(
                 new Lanes((lane, failure) -> fatal.fail("an event on lane " + lane + " failed", failure)));
-        NodeContext context = new NodeContext(config, lanes, http.router(), metrics, new HealthChecks(), lifecycle);
+        NodeContext context = new NodeContext(config, lanes, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());

@@ -26,6 +26,9 @@ public final class NodeHttp implements AutoCloseable {
     NodeHttp(NodeConfig config, Readiness readiness) {
         this.config = config;
         this.router = new Router(config.nodeId(), readiness::obstacle);
+        // Not left to the console, so that it holds for the routes of other features if the console fails.
+        if (config.settings().text("chronik.console").orElse("").equals("read-only"))
+            router.rejectWrites("this console is read-only (chronik.console)");
     }
 
     Router router() {

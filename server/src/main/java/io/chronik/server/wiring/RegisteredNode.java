@@ -62,7 +62,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
     private void prepareFeatures(ConfiguredNode node, NodeMembership membership) throws Exception {
         try {
             node.features().prepare(installed.cluster(), node.readiness()::waitsFor);
-        } catch (Exception failure) {
+        } catch (Throwable failure) {
             membership.close();
             throw failure;
         }

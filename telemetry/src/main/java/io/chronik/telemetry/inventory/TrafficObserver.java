@@ -1,7 +1,7 @@
 package io.chronik.telemetry.inventory;
 
 import io.chronik.server.api.RequestObserver;
-import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.DelegatingRequest;
@@ -17,25 +17,22 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Finds the client of each request, and has its traffic counted. A connection belongs to the client that its first
 /// request after ApiVersions names. Thread-safe.
 public final class TrafficObserver implements RequestObserver {
-    private static final RateLimitedLogger FAILED =
-            new RateLimitedLogger(LoggerFactory.getLogger(TrafficObserver.class), Level.WARN);
-
     private final ClientInventory inventory;
     private final LongSupplier clockNs;
+    private final FeatureGuard guard;
 
     /// By connection id. Empty for a client that the inventory had no room for.
     private final Map<Long, Optional<TrafficCounter>> counters = new ConcurrentHashMap<>();
 
     /// `clockNs` is the clock of [ClientRequest#receivedNs].
-    public TrafficObserver(ClientInventory inventory, LongSupplier clockNs) {
+    public TrafficObserver(ClientInventory inventory, LongSupplier clockNs, FeatureGuard guard) {
         this.inventory = inventory;
         this.clockNs = clockNs;
+        this.guard = guard;
     }
 
     @Override
@@ -82,16 +79,20 @@ public final class TrafficObserver implements RequestObserver {
         public void reply(AbstractResponse response) {
             try {
                 counter.onResponse(response, receivedNs(), clockNs.getAsLong());
-            } catch (RuntimeException unforeseen) {
-                FAILED.line().setCause(unforeseen).log("cannot count a response for the list of clients");
+            } catch (Throwable unforeseen) {
+                var _ = guard.onRequestFailed(unforeseen);
             }
             request.reply(response);
         }
 
         @Override
         public void fail(Throwable failure) {
-            Errors error = Errors.forException(ErrorResponses.causeOf(failure));
-            counter.onErrors(header().apiKey(), error, 1, clockNs.getAsLong());
+            try {
+                Errors error = Errors.forException(ErrorResponses.causeOf(failure));
+                counter.onErrors(header().apiKey(), error, 1, clockNs.getAsLong());
+            } catch (Throwable unforeseen) {
+                var _ = guard.onRequestFailed(unforeseen);
+            }
             request.fail(failure);
         }
     }

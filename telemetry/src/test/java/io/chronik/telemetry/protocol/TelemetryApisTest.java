@@ -6,6 +6,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
@@ -199,7 +200,7 @@ class TelemetryApisTest {
         return new TelemetryApis(
                 new TelemetrySettings(hasDefault, INTERVAL_MS, MAX_BYTES),
                 () -> image,
-                new TrafficObserver(inventory, () -> nowNs),
+                new TrafficObserver(inventory, () -> nowNs, new FeatureGuard("telemetry")),
                 decoder,
                 () -> nowNs);
     }

@@ -231,7 +231,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
             then = isLast ? this::closeOutput : this::takeNext;
         } catch (IOException e) {
             LOG.atDebug().setCause(e).log("HTTP client disconnected");
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.atError().setCause(e).log("HTTP request failed");
         } finally {
             channel.eventLoop().execute(then);

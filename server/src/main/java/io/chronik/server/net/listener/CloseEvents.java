@@ -28,7 +28,7 @@ final class CloseEvents {
         void run() {
             try {
                 event.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.atError().setCause(e).log("close event failed");
             }
         }

@@ -1,0 +1,83 @@
+package io.chronik.server.feature;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.server.isolation.Causes;
+import io.chronik.server.startup.StartFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLConnection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Finds the features on a class path. `ServiceLoader` cannot tell which provider has failed to load, and a feature
+/// whose jar is missing or corrupt cannot say that it is optional. So the distribution lists its optional features.
+final class FeatureDiscovery {
+    private static final String SERVICES = "META-INF/services/io.chronik.server.feature.Feature";
+
+    /// Each line has a feature's class and its name.
+    private static final String OPTIONAL = "META-INF/chronik/optional-features";
+
+    private record Unloadable(String name, Throwable cause) implements Feature {
+        @Override
+        public boolean isOptional() {
+            return true;
+        }
+
+        @Override
+        public void configure(NodeContext node) {
+            node.guard().disable(cause);
+        }
+    }
+
+    private FeatureDiscovery() {}
+
+    /// @throws StartFailure if a feature that is not listed as optional cannot be loaded
+    static List<Feature> on(ClassLoader loader) {
+        Map<String, String> optional = new HashMap<>();
+        for (String line : lines(loader, OPTIONAL)) {
+            String[] columns = line.split(" ", 2);
+            optional.put(columns[0], columns[1]);
+        }
+        Set<String> classes = new TreeSet<>(lines(loader, SERVICES));
+        classes.addAll(optional.keySet());
+        List<Feature> found = new ArrayList<>();
+        for (String type : classes) {
+            try {
+                found.add(loader.loadClass(type).asSubclass(Feature.class).getConstructor().newInstance());
+            } catch (ReflectiveOperationException | RuntimeException | LinkageError failure) {
+                String name = optional.get(type);
+                if (name == null)
+                    throw new StartFailure(
+                            "cannot load " + type + ": " + Causes.describe(failure) + "; reinstall Chronik", failure);
+                found.add(new Unloadable(name, failure));
+            }
+        }
+        return found;
+    }
+
+    private static List<String> lines(ClassLoader loader, String resource) {
+        List<String> lines = new ArrayList<>();
+        try {
+            for (URL url : Collections.list(loader.getResources(resource))) {
+                URLConnection connection = url.openConnection();
+                connection.setUseCaches(false); // The cache would keep the jar open.
+                try (InputStream in = connection.getInputStream()) {
+                    for (String line : new String(in.readAllBytes(), UTF_8).split("\n", -1)) {
+                        String text = line.split("#", 2)[0].strip();
+                        if (!text.isEmpty()) lines.add(text);
+                    }
+                }
+            }
+        } catch (IOException failure) {
+            throw new StartFailure("cannot read " + resource + ": " + failure + "; reinstall Chronik", failure);
+        }
+        return lines;
+    }
+}
