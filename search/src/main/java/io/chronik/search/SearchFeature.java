@@ -24,12 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds search to a node. Everything else is loaded by the first topic with an index, or the first request.
 public final class SearchFeature implements Feature {
-    private final Lazy<NodeSearch> search = new Lazy<>(() -> new NodeSearch(cluster()));
+    private final Lazy<NodeSearch> search = new Lazy<>(() -> cluster().node().guard().build(() -> new NodeSearch(cluster())));
     private volatile @Nullable ClusterContext cluster;
 
     @Override
     public String name() {
         return "search";
+    }
+
+    @Override
+    public boolean isOptional() {
+        return true;
     }
 
     @Override
@@ -54,6 +59,7 @@ public final class SearchFeature implements Feature {
     public void install(ClusterContext context) {
         cluster = context;
         context.node().lifecycle().onStop(search);
+        context.node().guard().onDisabled(search::close);
         Extensions.serve(context, SearchRequest.TAG, () -> new SearchService(search.get()));
         context.apis()
                 .addInterBrokerExtension(

@@ -9,6 +9,7 @@ import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.protocol.HttpError;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.sql.copies.node.ParquetCopies;
 import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
@@ -17,6 +18,7 @@ import io.chronik.sql.node.SqlService;
 import io.chronik.sql.postgres.PostgresConfig;
 import io.chronik.sql.postgres.PostgresPort;
 import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.protocol.SqlQueries;
 import io.chronik.sql.time.TimeLimitService;
 import java.io.IOException;
 import java.util.List;
@@ -26,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// Adds SQL to a node. Everything else is loaded by the first query.
 public final class SqlFeature implements Feature {
     private final Lazy<EngineProcesses> processes =
-            new Lazy<>(() -> new EngineProcesses(cluster().node().config()));
-    private final Lazy<NodeQueries> queries = new Lazy<>(() -> new NodeQueries(cluster(), processes.get()));
+            new Lazy<>(() -> guard().build(() -> new EngineProcesses(cluster().node().config(), guard())));
+    private final Lazy<NodeQueries> queries = new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);
     private volatile @Nullable ClusterContext cluster;
     private @Nullable PostgresConfig postgres;
@@ -35,6 +37,11 @@ public final class SqlFeature implements Feature {
     @Override
     public String name() {
         return "sql";
+    }
+
+    @Override
+    public boolean isOptional() {
+        return true;
     }
 
     @Override
@@ -47,7 +54,7 @@ public final class SqlFeature implements Feature {
         node.router()
                 .addLazily(
                         List.of("/v1/sql", "/_sql"),
-                        () -> Stream.concat(SqlRoutes.routes(() -> queries.get()).stream(), copies.routes().stream())
+                        () -> Stream.concat(SqlRoutes.routes(() -> guardedQueries()).stream(), copies.routes().stream())
                                 .toList());
         copies.configure(node);
         node.metrics().register(families -> QueryMetrics.collect(families, queries.ifBuilt(), processes.ifBuilt()));
@@ -58,7 +65,9 @@ public final class SqlFeature implements Feature {
         cluster = context;
         context.node().lifecycle().onStop(processes);
         context.node().lifecycle().onStop(queries);
-        Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(queries.get()));
+        guard().onDisabled(queries::close);
+        guard().onDisabled(processes::close);
+        Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(guardedQueries()));
         Extensions.serve(context, TimeLimits.TAG, () -> new TimeLimitService(context));
         copies.install(context);
     }
@@ -67,11 +76,20 @@ public final class SqlFeature implements Feature {
     public void start(ServingContext serving) throws IOException {
         // Registered again, so that queries end before the replicas close.
         serving.node().lifecycle().onStop(queries);
-        copies.start(serving);
+        // Before the copies, so that the port can tell its clients if they fail.
         if (postgres != null)
             serving.node()
                     .lifecycle()
-                    .onStop(new PostgresPort(postgres, serving.cluster().security(), queries.get()));
+                    .onStop(new PostgresPort(postgres, serving.cluster().security(), guardedQueries(), guard()));
+        copies.start(serving);
+    }
+
+    private SqlQueries guardedQueries() {
+        return new GuardedQueries(queries, guard());
+    }
+
+    private FeatureGuard guard() {
+        return cluster().node().guard();
     }
 
     private ClusterContext cluster() {

@@ -3,6 +3,7 @@ package io.chronik.search.index;
 import io.chronik.search.embedding.BatchEmbedder;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.index.TopicIndexer.Progress;
+import io.chronik.server.isolation.Causes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -51,7 +52,8 @@ final class IndexWorker implements Runnable {
             while (!index.isStopped()) {
                 try (IndexStore store = IndexStore.open(index.path(), index.spec(), model)) {
                     follow(store);
-                } catch (IOException | RuntimeException | InternalError e) {
+                } catch (IOException | RuntimeException | Error e) {
+                    if (Causes.isLinkage(e)) throw new IllegalStateException("indexing cannot run", e);
                     opening.fail("The index cannot be written: " + e, clock.getAsLong());
                     report(new Progress(0, Defects.NONE, opening.problem(clock.getAsLong())));
                     index.onClosed();

@@ -7,6 +7,7 @@ import io.chronik.search.protocol.SearchCall;
 import io.chronik.server.child.ClusterAccess;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.isolation.Causes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class LocalIndexes implements AutoCloseable {
         this.settings = settings;
         this.topics = topics;
         this.peers = peers;
-        process = new SearchProcess(settings, wakeups::release);
+        process = new SearchProcess(settings, cluster.node().guard(), wakeups::release);
         states = CopyStates.none(cluster.nodeId());
     }
 
@@ -66,7 +67,7 @@ final class LocalIndexes implements AutoCloseable {
         wakeups.release();
         if (isRunning || isClosed()) return;
         isRunning = true;
-        Thread.ofVirtual().name("chronik-search-indexes").start(this::run);
+        Thread.ofVirtual().name("chronik-search-indexes").start(() -> cluster.node().guard().run(this::run));
     }
 
     private void run() {
@@ -101,8 +102,10 @@ final class LocalIndexes implements AutoCloseable {
             states = CopyStates.none(cluster.nodeId());
             failures = 0;
             process.remove();
+            cluster.node().guard().onAvailable();
             return false;
         } catch (IOException | RuntimeException e) {
+            if (Causes.isLinkage(e)) cluster.node().guard().disable(e);
             LOG.atError().setCause(e).log("cannot update the search indexes; will retry");
             var _ = closed.await(MAX_BACKOFF_MS, TimeUnit.MILLISECONDS);
             return true;
@@ -178,7 +181,7 @@ final class LocalIndexes implements AutoCloseable {
     }
 
     private boolean isClosed() {
-        return closed.getCount() == 0;
+        return closed.getCount() == 0 || cluster.node().guard().isDisabled();
     }
 
     @Override

@@ -34,6 +34,7 @@ public final class NodeSearch implements AutoCloseable {
 
     private final ClusterContext cluster;
     private final IndexedTopics topics;
+    private final SearchPeers peers;
     private final LocalIndexes local;
     private final SearchDispatcher dispatcher;
     private final SearchMetrics metrics;
@@ -41,7 +42,7 @@ public final class NodeSearch implements AutoCloseable {
     public NodeSearch(ClusterContext cluster) {
         this.cluster = cluster;
         SearchSettings settings = new SearchSettings(cluster.node().config());
-        SearchPeers peers = new SearchPeers(cluster);
+        peers = new SearchPeers(cluster);
         topics = new IndexedTopics(cluster.metadata()::image, settings);
         local = new LocalIndexes(cluster, settings, topics, peers);
         dispatcher = new SearchDispatcher(cluster, settings, topics, local, peers);
@@ -122,7 +123,7 @@ public final class NodeSearch implements AutoCloseable {
         responses.forEach(response -> response.join().forEach(copy -> all.add(copy.status())));
         for (IndexedTopics.Placed topic : visible) {
             for (int node : topic.holders())
-                all.add(IndexCopy.unavailable(topic.spec().topic(), node, "the node is not responding")
+                all.add(IndexCopy.unavailable(topic.spec().topic(), node, peers.problemOf(node))
                         .status());
         }
         return List.copyOf(all);

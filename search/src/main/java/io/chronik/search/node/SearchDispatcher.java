@@ -65,6 +65,7 @@ final class SearchDispatcher {
         Map<Integer, String> failed = new TreeMap<>();
         int attempts = 0;
         while (true) {
+            cluster.node().guard().requireEnabled();
             List<IndexCopy> copies = findCopies(request.topics(), failed.keySet());
             Map<Integer, List<String>> plan = CopyChoice.choose(copies);
             Set<String> missing = new TreeSet<>(request.topics());
@@ -155,7 +156,7 @@ final class SearchDispatcher {
         Map<Integer, String> reasons = new TreeMap<>();
         for (String name : names) {
             IndexedTopics.Placed topic = topics.current().get(name);
-            if (topic != null) topic.holders().forEach(node -> reasons.put(node, "the node is not responding"));
+            if (topic != null) topic.holders().forEach(node -> reasons.put(node, peers.problemOf(node)));
         }
         for (IndexCopy copy : copies) {
             if (names.contains(copy.status().topic()))

@@ -7,11 +7,14 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /// Sends [PeerRequest]s to other nodes. Thread-safe.
@@ -19,11 +22,15 @@ final class SearchPeers {
     private static final int STATUS_TIMEOUT_MS = 2_000;
     private static final int SEARCH_TIMEOUT_MS = (int) SearchProcess.SEARCH_TIMEOUT_MS + 15_000;
     private static final long LIVENESS_CHECK_MS = 200;
+    private static final String SILENT = "the node is not responding";
 
     private final ClusterContext cluster;
 
     /// The connections that carry a search. Guarded by this object's monitor.
     private final Map<Integer, BitSet> busySlots = new HashMap<>();
+
+    /// The reason for each node whose last request for copies has failed.
+    private final Map<Integer, String> problems = new ConcurrentHashMap<>();
 
     SearchPeers(ClusterContext cluster) {
         this.cluster = cluster;
@@ -42,7 +49,16 @@ final class SearchPeers {
         if (!isLive(nodeId)) return CompletableFuture.completedFuture(List.of());
         PeerConnection connection = cluster.peers().to(nodeId, PeerNetwork.Purpose.SEARCH_STATUS);
         return send(connection, new PeerRequest.ListCopies(topicIds), STATUS_TIMEOUT_MS)
-                .thenApply(reply -> reply instanceof PeerReply.Copies(List<IndexCopy> copies) ? copies : List.of());
+                .thenApply(reply -> {
+                    if (reply instanceof PeerReply.Failed(String reason)) problems.put(nodeId, reason);
+                    else problems.remove(nodeId);
+                    return reply instanceof PeerReply.Copies(List<IndexCopy> copies) ? copies : List.of();
+                });
+    }
+
+    /// Why [#copies] has returned nothing of this node.
+    String problemOf(int nodeId) {
+        return isLive(nodeId) ? problems.getOrDefault(nodeId, SILENT) : SILENT;
     }
 
     /// Blocks until the node responds, or is fenced.
@@ -78,13 +94,14 @@ final class SearchPeers {
                 .thenApplyAsync(
                         response -> {
                             response.release().run();
-                            return PeerReply.EXTENSION
-                                    .responseIn((DescribeClusterResponseData)
-                                            response.body().data())
-                                    .orElseGet(() -> new PeerReply.Failed("the node's release has no search"));
+                            var carrier = (DescribeClusterResponseData) response.body().data();
+                            String problem = carrier.errorCode() == Errors.NONE.code()
+                                    ? "the node's release has no search"
+                                    : Objects.requireNonNullElse(carrier.errorMessage(), SILENT);
+                            return PeerReply.EXTENSION.responseIn(carrier).orElseGet(() -> new PeerReply.Failed(problem));
                         },
                         Thread::startVirtualThread)
-                .exceptionally(_ -> new PeerReply.Failed("the node is not responding"))
+                .exceptionally(_ -> new PeerReply.Failed(SILENT))
                 .toCompletableFuture();
     }
 }

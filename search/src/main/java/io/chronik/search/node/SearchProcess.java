@@ -8,8 +8,10 @@ import io.chronik.admin.search.SearchResponse;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.server.child.ChildEnded;
+import io.chronik.server.child.ChildGroup;
 import io.chronik.server.child.ChildLaunch;
 import io.chronik.server.child.ChildProcess;
+import io.chronik.server.isolation.FeatureGuard;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -30,6 +32,7 @@ final class SearchProcess implements AutoCloseable {
     static final long SEARCH_TIMEOUT_MS = 65_000;
 
     private final SearchSettings settings;
+    private final ChildGroup children;
     private final Runnable onEnded;
     private final AtomicLong starts = new AtomicLong();
     private volatile @Nullable ChildProcess<SearchCall, SearchResponse> child;
@@ -37,9 +40,10 @@ final class SearchProcess implements AutoCloseable {
     private boolean isClosed;
 
     /// @param onEnded must not block
-    SearchProcess(SearchSettings settings, Runnable onEnded) {
+    SearchProcess(SearchSettings settings, FeatureGuard guard, Runnable onEnded) {
         this.settings = settings;
         this.onEnded = onEnded;
+        children = new ChildGroup(settings.directory(), guard);
     }
 
     /// @throws Failure if the child has ended. The next call starts another one.
@@ -64,9 +68,10 @@ final class SearchProcess implements AutoCloseable {
         var current = child;
         if (current != null) return current;
         ChildLaunch launch = settings.launch();
+        children.claim();
         // A child that was killed leaves its temporary files behind.
         Utils.delete(launch.directory().toFile());
-        current = ChildProcess.start(launch, SearchCall.PROTOCOL);
+        current = children.start(launch, SearchCall.PROTOCOL);
         child = current;
         starts.incrementAndGet();
         ended = current.ended();
@@ -121,6 +126,7 @@ final class SearchProcess implements AutoCloseable {
     /// Ends the child, and deletes all indexes.
     void remove() throws IOException {
         stop();
+        children.claim();
         Utils.delete(settings.directory().toFile());
     }
 

@@ -15,10 +15,12 @@ import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.server.TestCluster;
+import io.chronik.server.child.ChildGroup;
 import io.chronik.server.child.ChildLaunch;
 import io.chronik.server.child.ChildProcess;
 import io.chronik.server.child.ClusterAccess;
 import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.isolation.FeatureGuard;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,7 +109,7 @@ class SearchChildTest {
                 List.of("-XX:TieredStopAtLevel=1"),
                 List.of(home.toString()),
                 home);
-        return ChildProcess.start(launch, SearchCall.PROTOCOL);
+        return new ChildGroup(home, new FeatureGuard("search")).start(launch, SearchCall.PROTOCOL);
     }
 
     private static IndexStatus awaitDocuments(

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.extension.RecordCodec;
+import io.chronik.server.isolation.Causes;
+import io.chronik.server.isolation.FeatureGuard;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -38,6 +40,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     private static final int MAX_LINE_CHARS = 2_000;
     private static final int EXIT_OUT_OF_MEMORY = 3;
     private static final int EXIT_SIGNAL_BASE = 128;
+    private static final int EXIT_KILLED = EXIT_SIGNAL_BASE + 9;
 
     private final String name;
     private final ChildProtocol<Q, A> protocol;
@@ -49,7 +52,21 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     private final AtomicReference<@Nullable String> killReason = new AtomicReference<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
 
-    private ChildProcess(String name, ChildProtocol<Q, A> protocol, Process process) {
+    /// Completes with false if the child ends without having taken its lock.
+    private final CompletableFuture<Boolean> locked = new CompletableFuture<>();
+
+    /// Completes at the end of standard error, with its last line that is not part of a stack trace.
+    private final CompletableFuture<String> lastWarning = new CompletableFuture<>();
+
+    private final Path lockFile;
+    private final FeatureGuard guard;
+
+    /// Used by the reader of the responses.
+    private boolean hasStarted;
+
+    private ChildProcess(String name, ChildProtocol<Q, A> protocol, Process process, Path locks, FeatureGuard guard) {
+        this.guard = guard;
+        lockFile = locks.resolve(Long.toString(process.pid()));
         this.name = name;
         this.protocol = protocol;
         this.process = process;
@@ -57,22 +74,33 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
         writer = Executors.newSingleThreadExecutor(threads("requests").factory());
     }
 
-    /// @throws ChildEnded if the JVM cannot be started
-    public static <Q, A> ChildProcess<Q, A> start(ChildLaunch launch, ChildProtocol<Q, A> protocol) {
+    static <Q, A> ChildProcess<Q, A> start(
+            ChildLaunch launch, ChildProtocol<Q, A> protocol, Path locks, FeatureGuard guard) throws IOException {
+        Process process = launch.start();
         try {
-            var child = new ChildProcess<>(launch.name(), protocol, launch.start());
+            var child = new ChildProcess<>(launch.name(), protocol, process, locks, guard);
+            Files.write(child.lockFile, new byte[0]);
+            child.writer.execute(child::shakeHands);
             child.threads("responses").start(child::readResponses);
             child.threads("log").start(child::readLog);
             return child;
-        } catch (IOException e) {
-            throw new ChildEnded("it cannot be started: " + e.getMessage());
+        } catch (IOException | RuntimeException | Error e) {
+            process.destroyForcibly();
+            throw e;
         }
+    }
+
+    /// The child gets no work until it holds its lock. So either this node's successor finds the lock held, or the
+    /// child never touches a file.
+    private void shakeHands() {
+        write(Frame.of(Frame.Kind.LOCK, lockFile.toString()));
+        if (locked.join()) write(Frame.of(Frame.Kind.START, ""));
     }
 
     /// The future fails with [ChildEnded], or with a `Failure` that has the message of the handler's exception. Its
     /// callbacks must not block.
     public CompletableFuture<A> send(Q request) {
-        Frame frame = new Frame(lastId.incrementAndGet(), false, RecordCodec.write(protocol.requestType(), request));
+        Frame frame = new Frame(lastId.incrementAndGet(), Frame.Kind.MESSAGE, RecordCodec.write(protocol.requestType(), request));
         if (frame.body().length > Frame.MAX_BYTES)
             return CompletableFuture.failedFuture(
                     new Failure("the request is larger than " + (Frame.MAX_BYTES >> 20) + " MiB"));
@@ -120,7 +148,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     public void close() {
         killReason.compareAndSet(null, "it was stopped");
         try {
-            writer.execute(this::closeInput);
+            writer.execute(() -> write(Frame.of(Frame.Kind.STOP, "")));
         } catch (RejectedExecutionException _) {
             // It has ended.
         }
@@ -149,25 +177,58 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
 
     private void readResponses() {
         try (var in = new DataInputStream(process.getInputStream())) {
-            while (true) complete(Frame.readFrom(in));
+            while (true) onFrame(Frame.readFrom(in));
         } catch (IOException _) {
             // The exit status has the reason.
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
+            if (Causes.isLinkage(e)) guard.disable(e);
             kill("its response could not be read: " + e);
         }
         awaitExit();
-        String reason = requireNonNullElseGet(
-                killReason.get(), () -> describe(process.onExit().join().exitValue()));
+        String reason = requireNonNullElseGet(killReason.get(), this::explainExit);
+        if (!process.isAlive()) {
+            var _ = lockFile.toFile().delete();
+        }
+        locked.complete(false);
         writer.execute(this::closeInput);
         writer.shutdown();
         ended.complete(reason);
         failPending(reason);
     }
 
+    private void onFrame(Frame frame) {
+        switch (frame.kind()) {
+            case LOCK -> locked.complete(true);
+            case START -> {
+                hasStarted = true;
+                guard.onAvailable();
+            }
+            case MESSAGE, FAILURE -> complete(frame);
+            case BROKEN -> {
+                guard.disable(frame.text());
+                kill("it cannot run: " + frame.text());
+            }
+            case STOP -> writer.execute(this::closeInput);
+        }
+    }
+
+    private String explainExit() {
+        int status = process.onExit().join().exitValue();
+        if (hasStarted || status == EXIT_KILLED) return describe(status);
+        String warning = lastWarning.completeOnTimeout("", EXIT_WAIT_MS, TimeUnit.MILLISECONDS).join();
+        return cannotStart(warning.isEmpty() ? describe(status) : warning, guard);
+    }
+
+    /// Reports the cause to health, and returns the reason for requests.
+    static String cannotStart(String cause, FeatureGuard guard) {
+        guard.onUnavailable("its process cannot be started: " + cause);
+        return "it cannot be started: " + cause;
+    }
+
     private void complete(Frame frame) {
         CompletableFuture<A> response = pending.get(frame.id());
         if (response == null) return;
-        if (frame.isFailure()) response.completeExceptionally(new Failure(new String(frame.body(), UTF_8)));
+        if (frame.kind() == Frame.Kind.FAILURE) response.completeExceptionally(new Failure(frame.text()));
         else response.complete(RecordCodec.read(protocol.responseType(), frame.body()));
         pending.remove(frame.id());
     }
@@ -197,6 +258,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     }
 
     private void readLog() {
+        String warning = "";
         try (BufferedReader lines = process.errorReader(UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 // The JVM cannot be told to omit this notice.
@@ -204,6 +266,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
                 boolean isInfo = line.startsWith(ChildServer.INFO);
                 String text =
                         line.substring(isInfo ? ChildServer.INFO.length() : 0, Math.min(line.length(), MAX_LINE_CHARS));
+                if (!isInfo && !text.isBlank() && !text.startsWith("\t")) warning = text;
                 (isInfo ? LOG.atInfo() : LOG.atWarn())
                         .addKeyValue("child", name)
                         .addKeyValue("pid", pid())
@@ -212,5 +275,6 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
         } catch (IOException _) {
             // The child has ended.
         }
+        lastWarning.complete(warning);
     }
 }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.chronik.admin.Failure;
 import io.chronik.admin.extension.RecordCodec;
+import io.chronik.server.isolation.Causes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -17,7 +18,10 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -35,7 +39,7 @@ public final class ChildServer<Q, A> {
     public interface Handler<Q, A> {
         A handle(Q request);
 
-        /// Called when the node has stopped or died. The process ends after three seconds at the latest.
+        /// Called when the node stops the child, but not when it dies. It gets three seconds.
         default void close() {}
     }
 
@@ -43,50 +47,99 @@ public final class ChildServer<Q, A> {
     private final DataOutputStream responses =
             new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
 
+    private final CompletableFuture<Handler<Q, A>> handler = new CompletableFuture<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("request-", 0).factory());
+
     private ChildServer(ChildProtocol<Q, A> protocol) {
         this.protocol = protocol;
     }
 
-    /// Serves requests until standard input closes, and then ends the process.
+    /// Serves requests until standard input closes, and then ends the process at once. The child must touch no file
+    /// before `factory` is called.
     public static <Q, A> void serve(ChildProtocol<Q, A> protocol, Supplier<Handler<Q, A>> factory) {
         System.setOut(System.err);
         logToStandardError();
-        Handler<Q, A> handler = factory.get();
-        new ChildServer<>(protocol).readRequests(handler);
+        var server = new ChildServer<>(protocol);
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> server.report("a thread has failed", failure));
+        var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)));
+        try (FileChannel lock = FileChannel.open(Path.of(Frame.readFrom(in).text()))) {
+            var _ = lock.lock(0, Long.MAX_VALUE, true);
+            server.send(Frame.of(Frame.Kind.LOCK, ""));
+            server.readUntilHalt(in, factory);
+        } catch (IOException e) {
+            System.err.println("cannot take the lock of a child process: " + e);
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    /// This thread only reads, so it notices the node's death whatever the handler is doing. It never returns, because
+    /// the lock must be held for as long as another thread can write.
+    private void readUntilHalt(DataInputStream in, Supplier<Handler<Q, A>> factory) {
+        int status = 1;
         try {
-            var _ = Thread.ofPlatform().daemon().start(handler::close).join(Duration.ofMillis(SHUTDOWN_MS));
+            while (true) {
+                Frame frame = Frame.readFrom(in);
+                threads.execute(() -> onFrame(frame, factory));
+            }
+        } catch (IOException _) {
+            status = 0;
+        } catch (RuntimeException | Error e) {
+            report("cannot take a request", e);
+        } finally {
+            Runtime.getRuntime().halt(status);
+        }
+    }
+
+    private void onFrame(Frame frame, Supplier<Handler<Q, A>> factory) {
+        switch (frame.kind()) {
+            case START -> start(factory);
+            case MESSAGE -> send(respond(frame));
+            case STOP -> stop();
+            case LOCK, FAILURE, BROKEN -> throw new IllegalStateException("unexpected " + frame.kind());
+        }
+    }
+
+    private void start(Supplier<Handler<Q, A>> factory) {
+        try {
+            Handler<Q, A> built = factory.get();
+            send(Frame.of(Frame.Kind.START, ""));
+            handler.complete(built);
+        } catch (RuntimeException | Error e) {
+            report("the start failed", e);
+            System.err.println(Causes.describe(e)); // The node reports the last line.
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private void stop() {
+        try {
+            Thread closing = Thread.ofPlatform().daemon().start(() -> handler.join().close());
+            var _ = closing.join(Duration.ofMillis(SHUTDOWN_MS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(0);
+        send(Frame.of(Frame.Kind.STOP, ""));
     }
 
-    private void readRequests(Handler<Q, A> handler) {
-        ExecutorService threads = Executors.newCachedThreadPool(
-                Thread.ofPlatform().daemon().name("request-", 0).factory());
-        try (var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)))) {
-            while (true) {
-                Frame request = Frame.readFrom(in);
-                threads.execute(() -> send(respond(handler, request)));
-            }
-        } catch (IOException _) {
-            // The node has closed the pipe.
-        }
-    }
-
-    private Frame respond(Handler<Q, A> handler, Frame request) {
+    private Frame respond(Frame request) {
         try {
-            A response = handler.handle(RecordCodec.read(protocol.requestType(), request.body()));
-            byte[] body = RecordCodec.write(protocol.responseType(), response);
+            Q decoded = RecordCodec.read(protocol.requestType(), request.body());
+            byte[] body = RecordCodec.write(protocol.responseType(), handler.join().handle(decoded));
             if (body.length > Frame.MAX_BYTES)
                 throw new Failure("the response is larger than " + (Frame.MAX_BYTES >> 20) + " MiB");
-            return new Frame(request.id(), false, body);
-        } catch (Failure e) {
-            return new Frame(request.id(), true, String.valueOf(e.getMessage()).getBytes(UTF_8));
+            return new Frame(request.id(), Frame.Kind.MESSAGE, body);
         } catch (RuntimeException | Error e) {
-            LoggerFactory.getLogger(ChildServer.class).error("a request failed unexpectedly", e);
-            return new Frame(request.id(), true, e.toString().getBytes(UTF_8));
+            boolean isExpected = e instanceof Failure && !Causes.isLinkage(e);
+            if (!isExpected) report("a request failed unexpectedly", e);
+            String message = isExpected ? String.valueOf(e.getMessage()) : e.toString();
+            return new Frame(request.id(), Frame.Kind.FAILURE, message.getBytes(UTF_8));
         }
+    }
+
+    private void report(String what, Throwable failure) {
+        LoggerFactory.getLogger(ChildServer.class).error(what, failure);
+        if (Causes.isLinkage(failure)) send(Frame.of(Frame.Kind.BROKEN, Causes.describe(failure)));
     }
 
     private synchronized void send(Frame response) {

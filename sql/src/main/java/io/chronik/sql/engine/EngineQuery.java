@@ -77,6 +77,8 @@ public final class EngineQuery implements RunningQuery {
         try {
             return execution.run();
         } catch (RuntimeException | Error e) {
+            // No other child would find the class either. Uncaught, the error reaches the node, which disables SQL.
+            if (e instanceof NoClassDefFoundError && e.getCause() instanceof ClassNotFoundException) throw e;
             if (stopped.get() == null) LOG.error("a query failed unexpectedly", e);
             return Optional.of(new SqlError(SqlError.Kind.ENGINE, "the query failed unexpectedly: " + e));
         }

@@ -23,12 +23,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Admits the queries of one node, runs them in its pool of children, and writes them to the audit log.
 public final class NodeQueries implements SqlQueries, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeQueries.class);
     static final String TIMEOUT = "chronik.sql.timeout.ms";
     static final String UNREAD_TIMEOUT = "chronik.sql.unread.timeout.ms";
     private static final String ENABLE = "chronik.sql.enable";
@@ -83,9 +80,9 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         Thread.ofVirtual().name("chronik-sql-query").start(() -> {
             try {
                 run(caller, query, slot, turn);
-            } catch (RuntimeException e) {
-                LOG.atError().setCause(e).log("a query failed unexpectedly");
-                slot.stop(new SqlError(SqlError.Kind.ENGINE, "internal error; see the node's log"));
+            } catch (RuntimeException | Error e) {
+                String cause = String.valueOf(cluster.node().guard().onRequestFailed(e).getMessage());
+                slot.stop(new SqlError(SqlError.Kind.ENGINE, cause));
             } finally {
                 forget(slot);
             }

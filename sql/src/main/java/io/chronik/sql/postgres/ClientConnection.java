@@ -47,6 +47,7 @@ final class ClientConnection implements ClientAuthentication.Client {
     private final Replies replies;
     private final long startupDeadlineNs = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
     private boolean isEncrypted;
+    private boolean isAuthenticated;
     private KafkaPrincipal certified = KafkaPrincipal.ANONYMOUS;
 
     ClientConnection(ClientChannel channel, InetAddress address, PostgresPort.Shared port) {
@@ -62,9 +63,10 @@ final class ClientConnection implements ClientAuthentication.Client {
                 negotiate();
             } catch (PgError error) {
                 replies.error(PgError.fatal(error.state(), String.valueOf(error.getMessage())));
-            } catch (RuntimeException bug) {
-                LOG.atError().setCause(bug).log("PostgreSQL connection failed");
-                replies.error(PgError.fatal(SqlState.INTERNAL_ERROR, "internal error; see the node's log"));
+            } catch (RuntimeException | Error bug) {
+                String cause = String.valueOf(port.guard().onRequestFailed(bug).getMessage());
+                replies.error(PgError.fatal(
+                        SqlState.INTERNAL_ERROR, isAuthenticated ? cause : "internal error; see the node's log"));
             }
         } catch (IOException e) {
             LOG.atDebug().setCause(e).log("PostgreSQL client disconnected");
@@ -141,6 +143,7 @@ final class ClientConnection implements ClientAuthentication.Client {
         String name = parameters.getOrDefault("user", "");
         if (name.isEmpty()) throw PgError.fatal(SqlState.INVALID_AUTHORIZATION, "the startup message names no user");
         User user = port.authentication().authenticate(this, name);
+        isAuthenticated = true;
         Caller caller = new Caller(user.principal(), address, protocol(user), "", PostgresPort.NAME);
         OpenSessions.Key key = port.sessions().newKey();
         ClientSession session = new ClientSession(

@@ -1,6 +1,7 @@
 package io.chronik.sql.postgres;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.listener.CustomProtocolListener;
 import io.chronik.server.net.tls.Encryption;
@@ -34,14 +35,15 @@ public final class PostgresPort implements AutoCloseable {
             TlsRejections rejections,
             ClientAuthentication authentication,
             OpenSessions sessions,
-            ClientSession.Context context) {}
+            ClientSession.Context context,
+            FeatureGuard guard) {}
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Shared shared;
     private final CustomProtocolListener listener;
 
     /// Binds the port and starts to serve.
-    public PostgresPort(PostgresConfig config, NodeSecurity security, SqlQueries queries) throws BindFailure {
+    public PostgresPort(PostgresConfig config, NodeSecurity security, SqlQueries queries, FeatureGuard guard) throws BindFailure {
         shared = new Shared(
                 security.encryptionOf(config.tlsSource()),
                 !config.tlsSource().securityProtocol().startsWith("SASL"),
@@ -49,7 +51,8 @@ public final class PostgresPort implements AutoCloseable {
                 new ClientAuthentication(security, config.anonymous()),
                 new OpenSessions(config.maxConnections()),
                 new ClientSession.Context(
-                        queries, () -> System.nanoTime() / 1_000_000, config.idleMs(), config.cursorIdleMs()));
+                        queries, () -> System.nanoTime() / 1_000_000, config.idleMs(), config.cursorIdleMs()),
+                guard);
         HostPort bind = config.bind();
         InetSocketAddress address = bind.host().isEmpty()
                 ? new InetSocketAddress(bind.port())

@@ -2,11 +2,12 @@ package io.chronik.sql.process;
 
 import io.chronik.admin.Failure;
 import io.chronik.server.child.ChildEnded;
+import io.chronik.server.child.ChildGroup;
 import io.chronik.server.child.ChildLaunch;
-import io.chronik.server.child.ChildProcess;
 import io.chronik.server.child.ChildProtocol;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -32,6 +33,8 @@ public final class EngineProcesses implements AutoCloseable {
     private final Path directory;
     private final Path libraryDirectory;
     private final Path childDirectories;
+    private final ChildGroup children;
+    private final FeatureGuard guard;
     private final MemoryBudget memory;
     private final QueryLimits limits;
     private final int defaultConcurrency;
@@ -43,9 +46,11 @@ public final class EngineProcesses implements AutoCloseable {
     private @Nullable String driverJar;
     private boolean isClosed;
 
-    public EngineProcesses(NodeConfig config) {
+    public EngineProcesses(NodeConfig config, FeatureGuard guard) {
+        this.guard = guard;
         NodeSettings settings = config.settings();
         directory = config.storage().directory().resolve("sql").toAbsolutePath();
+        children = new ChildGroup(directory, guard);
         libraryDirectory = settings.text(LIBRARY_DIRECTORY)
                 .filter(path -> !path.isEmpty())
                 .map(path -> Path.of(path, "chronik-sql-" + config.nodeId()).toAbsolutePath())
@@ -67,6 +72,11 @@ public final class EngineProcesses implements AutoCloseable {
     /// The node's `sql/`.
     public Path directory() {
         return directory;
+    }
+
+    /// Ends the children of earlier runs. Call it before changing a file in [#directory].
+    public void claimDirectory() {
+        children.claim();
     }
 
     /// How many queries this machine has the memory to run at a time.
@@ -103,24 +113,34 @@ public final class EngineProcesses implements AutoCloseable {
                     List.of(driverJar, mainClass, directory.toString()),
                     home);
             var process =
-                    new EngineProcess<>(ChildProcess.start(launch, protocol), memory.residentBytes(), home, codecs);
+                    new EngineProcess<>(children.start(launch, protocol), memory.residentBytes(), home, codecs);
             running.add(process);
             process.watch(() -> running.remove(process));
             return process;
         } catch (IOException e) {
-            throw new Failure("cannot unpack DuckDB to " + libraryDirectory + ": " + e, e);
+            throw unavailable(new Failure("cannot unpack DuckDB to " + libraryDirectory + ": " + e, e));
         } catch (ChildEnded e) {
             throw new Failure("cannot run the SQL process: " + e.getMessage(), e);
         }
     }
 
     private String prepare() throws IOException {
-        JarURLConnection packed = NativeLibrary.find(System.getProperty("os.name"), System.getProperty("os.arch"));
-        // The children of an earlier run may have been killed together with their node.
-        Utils.delete(childDirectories.toFile());
-        Utils.delete(libraryDirectory.resolve(CODECS).toFile());
-        NativeLibrary.unpack(packed, libraryDirectory);
-        return packed.getJarFileURL().toString();
+        claimDirectory();
+        try {
+            JarURLConnection packed = NativeLibrary.find(System.getProperty("os.name"), System.getProperty("os.arch"));
+            // The children of an earlier run may have been killed together with their node.
+            Utils.delete(childDirectories.toFile());
+            Utils.delete(libraryDirectory.resolve(CODECS).toFile());
+            NativeLibrary.unpack(packed, libraryDirectory);
+            return packed.getJarFileURL().toString();
+        } catch (Failure e) {
+            throw unavailable(e);
+        }
+    }
+
+    private Failure unavailable(Failure failure) {
+        guard.onUnavailable(String.valueOf(failure.getMessage()));
+        return failure;
     }
 
     public int runningCount() {

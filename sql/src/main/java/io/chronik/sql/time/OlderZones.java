@@ -8,6 +8,7 @@ import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,6 +35,7 @@ final class OlderZones {
     private static final int READ_BYTES = 1 << 20;
 
     private final PartitionRegistry replicas;
+    private final FeatureGuard guard;
     private final Map<TopicIdPartition, Learned> learned = new ConcurrentHashMap<>();
     private final Set<TopicIdPartition> queued = ConcurrentHashMap.newKeySet();
     private final Executor reader = new ThreadPoolExecutor(
@@ -47,14 +49,15 @@ final class OlderZones {
     /// Of committed records below `endOffset`, which can change only with the leader epoch.
     private record Learned(int leaderEpoch, long endOffset, TimeOrder order) {}
 
-    OlderZones(PartitionRegistry replicas) {
+    OlderZones(PartitionRegistry replicas, FeatureGuard guard) {
         this.replicas = replicas;
+        this.guard = guard;
     }
 
     /// The zones that are known now, including the log's own. Starts to learn those that are missing from `offset` on.
     List<TimeOrder.Zone> all(TopicIdPartition id, PartitionView view, long offset) {
         Learned older = of(id, view);
-        if (Math.max(offset, older.endOffset()) < unknownEnd(view) && queued.add(id)) reader.execute(() -> learn(id));
+        if (Math.max(offset, older.endOffset()) < unknownEnd(view) && queued.add(id)) reader.execute(() -> guard.run(() -> learn(id)));
         return Stream.concat(
                         older.order().zones().stream(),
                         view.log().timeOrder().zones().stream().filter(zone -> zone.start() >= older.endOffset()))

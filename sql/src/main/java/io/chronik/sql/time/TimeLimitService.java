@@ -32,7 +32,7 @@ public final class TimeLimitService implements ExtensionService<TimeLimits, Time
 
     public TimeLimitService(ClusterContext cluster) {
         this.cluster = cluster;
-        olderZones = new OlderZones(cluster.replicas());
+        olderZones = new OlderZones(cluster.replicas(), cluster.node().guard());
     }
 
     @Override

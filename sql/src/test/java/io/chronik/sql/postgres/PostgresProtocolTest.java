@@ -17,6 +17,7 @@ import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.auth.AnonymousAccess;
+import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.net.TestPorts;
 import io.chronik.server.tls.TestCa;
 import io.chronik.sql.postgres.wire.Replies.Fields;
@@ -289,7 +290,7 @@ class PostgresProtocolTest {
         assertThatThrownBy(() -> new PostgresPort(
                         PostgresConfig.of(cluster.context(1).config()),
                         cluster.context(1).cluster().security(),
-                        (_, query) -> new Endless(query)))
+                        (_, query) -> new Endless(query), new FeatureGuard("sql")))
                 .hasMessageContaining("the port is in use");
     }
 
@@ -310,7 +311,7 @@ class PostgresProtocolTest {
                 2,
                 idleMs,
                 cursorIdleMs);
-        ports.add(new PostgresPort(config, node.cluster().security(), (_, query) -> new Endless(query)));
+        ports.add(new PostgresPort(config, node.cluster().security(), (_, query) -> new Endless(query), new FeatureGuard("sql")));
         return ports.getLast().port();
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.Failure;
+import io.chronik.server.isolation.Causes;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class Failures<K> {
             return hasChanged;
         } catch (IOException | RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) return false;
+            if (Causes.isLinkage(e)) throw new IllegalStateException("cannot " + describe.apply(key), e);
             String reason = e instanceof Failure ? String.valueOf(e.getMessage()) : e.toString();
             String message = "Cannot " + describe.apply(key) + ": "
                     + reason.replaceAll("\\s+", " ").replaceAll("\\.$", "") + ".";

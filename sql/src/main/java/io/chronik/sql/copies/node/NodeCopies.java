@@ -42,6 +42,7 @@ final class NodeCopies implements AutoCloseable {
     private static final long MAX_PAUSE_MS = 1_000;
 
     private final ClusterContext cluster;
+    private final EngineProcesses processes;
     private final Path sqlDirectory;
     private final ChildWriter writer;
     private final CopyContext context;
@@ -56,6 +57,7 @@ final class NodeCopies implements AutoCloseable {
 
     NodeCopies(ServingContext serving, EngineProcesses processes) {
         cluster = serving.cluster();
+        this.processes = processes;
         sqlDirectory = processes.directory();
         writer = new ChildWriter(cluster, processes);
         NodeSettings settings = serving.config().settings();
@@ -85,7 +87,7 @@ final class NodeCopies implements AutoCloseable {
         hasNews = true;
         notifyAll();
         if (thread == null && !isClosed)
-            thread = Thread.ofPlatform().daemon().name("chronik-sql-copies").start(this::run);
+            thread = Thread.ofPlatform().daemon().name("chronik-sql-copies").start(() -> cluster.node().guard().run(this::run));
     }
 
     Optional<TopicCopier> copier(Uuid topicId) {
@@ -167,6 +169,7 @@ final class NodeCopies implements AutoCloseable {
     private boolean round(String name) throws IOException {
         Optional<TopicImage> found = cluster.metadata().image().topic(name);
         if (found.isEmpty() || !isWanted(found.get().id())) return false;
+        processes.claimDirectory();
         SourceTopic topic = source(found.get());
         TopicCopier copier = copiers.get(topic.id());
         if (copier == null) {
@@ -201,6 +204,7 @@ final class NodeCopies implements AutoCloseable {
     /// Every node deletes the topic's objects, so they go even if its leaders are lost. The directory goes last, so
     /// that a restart resumes this.
     private boolean delete(Path directory) throws IOException {
+        processes.claimDirectory();
         TopicFiles.deleteCopies(directory);
         Optional<String> name = TopicFiles.topicOf(directory);
         if (name.isPresent() && context.store().isPresent()) {

@@ -52,6 +52,7 @@ public final class ParquetCopies {
     public void start(ServingContext context) {
         serving = context;
         context.node().lifecycle().onStop(copies);
+        context.node().guard().onDisabled(copies::close);
         // The copies of an earlier run may have to be deleted.
         String[] existing = context.config()
                 .storage()

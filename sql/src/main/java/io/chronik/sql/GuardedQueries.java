@@ -1,0 +1,60 @@
+package io.chronik.sql;
+
+import io.chronik.admin.sql.SqlError;
+import io.chronik.admin.sql.SqlPage;
+import io.chronik.admin.sql.SqlQuery;
+import io.chronik.admin.sql.SqlStats;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.isolation.FeatureFailure;
+import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.sql.protocol.RunningQuery;
+import io.chronik.sql.protocol.SqlQueries;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/// Ends the queries of all interfaces with the cause when SQL fails, including those that are running.
+record GuardedQueries(Supplier<? extends SqlQueries> queries, FeatureGuard guard) implements SqlQueries {
+    @Override
+    public RunningQuery start(Caller caller, SqlQuery query) {
+        try {
+            guard.requireEnabled();
+            return new Guarded(queries.get().start(caller, query), guard);
+        } catch (RuntimeException | Error failure) {
+            return new Rejected(pageOf(guard.onRequestFailed(failure)));
+        }
+    }
+
+    private static SqlPage pageOf(FeatureFailure failure) {
+        SqlError.Kind kind = failure.isDisabled() ? SqlError.Kind.UNAVAILABLE : SqlError.Kind.ENGINE;
+        return SqlPage.failed(new SqlError(kind, String.valueOf(failure.getMessage())), SqlStats.NONE);
+    }
+
+    private record Guarded(RunningQuery query, FeatureGuard guard) implements RunningQuery {
+        @Override
+        public SqlPage next(Duration wait) {
+            try {
+                SqlPage page = query.next(wait);
+                guard.requireEnabled();
+                return page;
+            } catch (RuntimeException | Error failure) {
+                query.close();
+                return pageOf(guard.onRequestFailed(failure));
+            }
+        }
+
+        @Override
+        public void close() {
+            query.close();
+        }
+    }
+
+    private record Rejected(SqlPage page) implements RunningQuery {
+        @Override
+        public SqlPage next(Duration wait) {
+            return page;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
