@@ -6,16 +6,18 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 home=$PWD
 JAVA_HOME=$(./chronik --java-home)
-export JAVA_HOME
+# Every distribution runs on this Java, even one that brings its own.
+export JAVA_HOME CHRONIK_JAVA_HOME=$JAVA_HOME
 built=.cache/bench/built
 mkdir -p .cache/bench
-distribution() { find cli/target -maxdepth 1 -name 'chronik-*.tar.gz' -print -quit 2>/dev/null; }
+distribution() { find cli/target -maxdepth 2 -path 'cli/target/chronik-*/chronik-*' -print -quit 2>/dev/null; }
 if [ ! -f "$built" ] || [ ! -f bench/target/bench.classpath ] || [ -z "$(distribution)" ] ||
   [ -n "$(find chronik conf pom.xml ./*/pom.xml ./*/src/main -newer "$built" -print -quit)" ]; then
   echo "bench: building ..." >&2
   touch "$built.new"
   # The cli module is included because the benchmark measures the distribution.
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -ntp -DskipTests -Dspotless.check.skip=true -pl bench,cli -am verify >.cache/bench/build.log 2>&1 || {
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" "$(./chronik --maven)" -B -ntp \
+    -DskipTests -Dspotless.check.skip=true -pl bench,cli -am package >.cache/bench/build.log 2>&1 || {
     grep -E '^\[ERROR\]|^\[WARNING\].*\.java' .cache/bench/build.log | head -n 30 >&2
     echo "bench: the build failed; the full output is in .cache/bench/build.log" >&2
     exit 1
@@ -31,7 +33,7 @@ fetch() {
   mkdir -p "$peer"
   if cmp -s "$pom" "$peer/pom.xml" && [ -s "$peer/classpath" ]; then return; fi
   echo "bench: fetching $2 from Maven Central ..." >&2
-  mvn -q -B -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+  "$(./chronik --maven)" -q -B -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
     -Dmdep.outputFile="$peer/classpath" >"$peer/install.log" 2>&1 || { cat "$peer/install.log" >&2; exit 1; }
   cp "$pom" "$peer/"
 }

@@ -65,7 +65,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- The distribution as a directory, then its AOT caches (ADR 0013) and completion scripts, then the tar.gz of it all. -->
+      <!-- The distribution as a directory, with the libraries for both CPUs. `verify` adds the tar.gz for this machine's CPU. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -76,7 +76,12 @@
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
-                <fileset><directory>${distribution.directory}</directory></fileset>
+                <!-- Of any version: scripts find them by a pattern. -->
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes><include>chronik-*/**</include></includes>
+                  <excludes><exclude>*.jar</exclude></excludes>
+                </fileset>
                 <fileset><directory>${picocli.directory}</directory></fileset>
               </filesets>
             </configuration>
@@ -90,7 +95,6 @@
           <finalName>chronik-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
-          <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
         <executions>
           <execution>
@@ -98,12 +102,6 @@
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration><formats><format>dir</format></formats></configuration>
-          </execution>
-          <execution>
-            <id>tarball</id>
-            <phase>verify</phase>
-            <goals><goal>single</goal></goals>
-            <configuration><formats><format>tar.gz</format></formats></configuration>
           </execution>
         </executions>
       </plugin>
@@ -140,12 +138,31 @@
             </configuration>
           </execution>
           <execution>
-            <id>class-archive</id>
+            <!-- Tells the AOT caches of two builds apart, whose jars have the same names and times (ADR 0013). -->
+            <id>build-id</id>
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${distribution.directory}/bin/chronik</executable>
-              <arguments><argument>--archive-classes</argument></arguments>
+              <executable>bash</executable>
+              <arguments>
+                <argument>-c</argument>
+                <argument>cat "$0"/*.jar | cksum >"$0/build-id"</argument>
+                <argument>${distribution.directory}/lib</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tarball</id>
+            <phase>verify</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>bash</executable>
+              <arguments>
+                <argument>-c</argument>
+                <argument>set -o pipefail; ../packaging/pack "$0" | gzip -n >"$1"</argument>
+                <argument>${distribution.directory}</argument>
+                <argument>${project.build.directory}/chronik-${project.version}.tar.gz</argument>
+              </arguments>
             </configuration>
           </execution>
           <execution>
@@ -163,6 +180,27 @@
   </build>
 
   <profiles>
+    <!-- For packaging/release: target/bom.json lists what the distribution contains. -->
+    <profile>
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+            </configuration>
+            <executions>
+              <execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>product</id>
       <build>
@@ -171,8 +209,6 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <!-- The first start creates the AOT caches in the background. -->
-              <execution><id>class-archive</id><phase>none</phase></execution>
               <execution><id>completion-scripts</id><phase>none</phase></execution>
             </executions>
           </plugin>

@@ -60,6 +60,15 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><compress>false</compress></archive></configuration>
       </plugin>
+      <!-- The published pom has neither a parent nor dependencies: the jar is complete, and the tests bring JUnit. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <flattenMode>oss</flattenMode>
+          <pomElements><dependencies>remove</dependencies><profiles>remove</profiles></pomElements>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

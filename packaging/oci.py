@@ -1,6 +1,6 @@
 """Writes the image as one tar file: an OCI layout, which `docker load` and `podman load` accept.
 
-oci.py OUT VERSION ARCHITECTURE DIRECTORY...     each directory is a layer
+oci.py OUT VERSION ARCHITECTURE GZIP_LEVEL DIRECTORY...     each directory is a layer
 """
 
 import gzip
@@ -49,7 +49,7 @@ def layer(directory: str) -> bytes:
     return content.getvalue()
 
 
-def main(out: str, version: str, architecture: str, *directories: str) -> None:
+def main(out: str, version: str, architecture: str, level: str, *directories: str) -> None:
     files: dict[str, bytes] = {}
 
     def blob(kind: str, content: bytes) -> dict:
@@ -61,7 +61,7 @@ def main(out: str, version: str, architecture: str, *directories: str) -> None:
         return json.dumps(value).encode()
 
     plain = [layer(directory) for directory in directories]
-    layers = [blob("layer.v1.tar+gzip", gzip.compress(each, 4, mtime=0)) for each in plain]
+    layers = [blob("layer.v1.tar+gzip", gzip.compress(each, int(level), mtime=0)) for each in plain]
     root = {"type": "layers", "diff_ids": [digest(each) for each in plain]}
     settings = {"architecture": architecture, "os": "linux", "config": CONTAINER, "rootfs": root}
     config = blob("config.v1+json", encoded(settings))

@@ -15,9 +15,6 @@
     <fileSet><directory>${project.basedir}/../licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode></fileSet>
     <!-- The only modified library (ADR 0072). -->
     <fileSet><directory>${picocli.directory}</directory><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
-    <!-- The AOT caches and completion scripts. They exist only for the tar.gz, which is built after the directory. -->
-    <fileSet><directory>${distribution.directory}/lib</directory><includes><include>*.aot</include><include>*.version</include></includes><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
-    <fileSet><directory>${distribution.directory}/share</directory><outputDirectory>share</outputDirectory><fileMode>0644</fileMode></fileSet>
   </fileSets>
   <files>
     <file><source>${project.basedir}/../chronik</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>

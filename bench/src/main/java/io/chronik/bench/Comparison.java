@@ -1,7 +1,6 @@
 package io.chronik.bench;
 
 import io.chronik.bench.broker.BrokerProcess;
-import io.chronik.bench.broker.Distribution;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
@@ -73,15 +72,13 @@ final class Comparison {
         return List.copyOf(failures);
     }
 
-    /// The start that does not count: it finds files that nobody has read, and on another JVM than that of the build it
-    /// leaves the archive of classes to all others.
-    void rehearse(Distribution distribution) {
+    /// The start that does not count: it finds files that nobody has read.
+    void rehearse() {
         try (BrokerProcess broker = BrokerProcess.start(recipe(Cases.CHRONIK), work)) {
             Topics.await(() -> {
                 if (!broker.isAlive()) throw new IllegalStateException("chronik ended, see " + broker.directory());
                 return answers(broker);
             });
-            Topics.await(distribution::hasClassArchive);
         }
     }
 

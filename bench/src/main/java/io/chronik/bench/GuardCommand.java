@@ -43,8 +43,8 @@ final class GuardCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "TAR_GZ", description = "The distribution to compare with.")
-    private Path tarball = Path.of("");
+    @Parameters(paramLabel = "DISTRIBUTION", description = "The tar.gz or the directory to compare with.")
+    private Path other = Path.of("");
 
     @Option(names = "--case", description = "Names or globs; the cases of quick without. May be repeated.")
     private List<String> cases = new ArrayList<>();
@@ -67,7 +67,7 @@ final class GuardCommand implements Callable<Integer> {
     public Integer call() {
         List<Case> selected = selected();
         Map<String, Recipe> recipes =
-                Map.of(Regressions.BEFORE, recipe(tarball), Cases.CHRONIK, recipe(Distribution.tarball()));
+                Map.of(Regressions.BEFORE, recipe(other), Cases.CHRONIK, recipe(Distribution.ofThisCheckout()));
         Results results = new Results(Map.of());
         Regressions losses = new Regressions(results);
         boolean lost = false;
@@ -107,7 +107,7 @@ final class GuardCommand implements Callable<Integer> {
         return selected;
     }
 
-    private Recipe recipe(Path packed) {
-        return new ChronikRecipe(Distribution.unpack(packed, work).launcher());
+    private Recipe recipe(Path source) {
+        return new ChronikRecipe(Distribution.unpack(source, work).trained().launcher());
     }
 }

@@ -18,10 +18,11 @@ import java.util.function.UnaryOperator;
 record SideBySide(Path work, boolean warmPages, Comparison.Plan plan, UnaryOperator<List<String>> brokers) {
     /// Adds what it sees to `results` and runs `afterEach` case. Returns what could not be measured, in words.
     List<String> measure(List<Case> cases, Results results, Runnable afterEach) {
-        Distribution distribution = Distribution.unpack(Distribution.tarball(), work);
+        Distribution distribution =
+                Distribution.unpack(Distribution.ofThisCheckout(), work).trained();
         try (Fleet fleet = new Fleet(recipes(distribution, KafkaRecipe.STOPPED_BETWEEN_RUNS), work, warmPages)) {
             Comparison comparison = new Comparison(fleet, recipes(distribution, Map.of()), work, plan, results);
-            comparison.rehearse(distribution);
+            comparison.rehearse();
             for (Case each : cases) {
                 comparison.measure(each, brokers.apply(each.brokers()));
                 afterEach.run();

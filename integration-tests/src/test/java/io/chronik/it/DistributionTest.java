@@ -14,39 +14,57 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Unpacks the tar.gz that Maven has built into another directory, and tests it with its AOT cache (ADR 0013).
+/// Tests the launcher and the AOT caches (ADR 0013) on a copy of the packages' files in another directory.
+/// `packaging/test/release` tests the tar.gz, which comes without caches.
 @Tag("node")
 @Order(5) // It waits: others work meanwhile.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
 class DistributionTest {
+    /// The result of `packaging/build program`.
+    static final Path PACKAGED = Path.of(System.getProperty("it.home", "../packaging/target/program/usr/lib/chronik"))
+            .toAbsolutePath();
+
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    @TempDir
-    @SuppressWarnings("NullAway.Init")
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        List<Path> tarballs = list(Path.of("..", "cli", "target"), ".tar.gz");
-        assertThat(tarballs).as("built by mvn verify").hasSize(1);
-        Command.run(LIMIT, List.of("tar", "-xzf", tarballs.getFirst().toString(), "-C", directory.toString()))
+    /// Runs with the launcher's defaults, for all tests.
+    private NodeProcess running;
+
+    @BeforeAll
+    void copyAndStart(@TempDir Path temporary) {
+        directory = temporary;
+        copyTo(home());
+        running = node(home(), "running").start();
+    }
+
+    @AfterAll
+    void stop() {
+        running.close();
+    }
+
+    /// With hard links if possible, so a test must replace a file instead of changing it.
+    private static void copyTo(Path home) {
+        String script = "cp -al \"$0/.\" \"$1\" || cp -a \"$0/.\" \"$1\"";
+        Command.run(LIMIT, List.of("bash", "-c", script, PACKAGED.toString(), home.toString()))
                 .expectSuccess();
-        Files.move(list(directory, "").getFirst(), home());
     }
 
     private Path home() {
@@ -79,17 +97,25 @@ class DistributionTest {
         }
     }
 
-    /// On the JVM of this test: it is the one that built the distribution.
-    private NodeProcess node(String name) {
+    private NodeProcess node(Path home, String name) {
         return Nodes.quick(NodeProcess.in(directory.resolve(name)))
-                .launcher(home().resolve("bin").resolve("chronik"))
-                .environment("CHRONIK_JAVA_HOME", System.getProperty("java.home"));
+                .launcher(home.resolve("bin/chronik"))
+                .environment("CHRONIK_JAVA_HOME", "")
+                .environment("CHRONIK_CLASS_ARCHIVE", "on");
+    }
+
+    /// Runs a command on the bundled runtime, whichever Java the developer has chosen.
+    private static Command.Result run(Map<String, String> variables, List<String> command) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(Map.of("CHRONIK_JAVA_HOME", "", "CHRONIK_CLASS_ARCHIVE", "on"));
+        return Command.run(LIMIT, environment, "", command).expectSuccess();
     }
 
     /// Starts and stops a node with more JVM flags.
-    private Loaded start(String name, String flags) throws IOException {
+    private Loaded start(Path home, String name, String flags) throws IOException {
         Path classes = directory.resolve(name + "-classes");
-        try (NodeProcess node = node(name).environment("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes + flags)) {
+        try (NodeProcess node =
+                node(home, name).environment("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes + flags)) {
             node.start();
             node.terminate();
             assertThat(node.logLines()).noneMatch(line -> line.contains("[warning]") || line.contains("[error]"));
@@ -114,7 +140,7 @@ class DistributionTest {
         List<Path> unpacked = list(lib(), "");
 
         // When
-        Loaded loaded = start("first", "");
+        Loaded loaded = start(home(), "first", "");
 
         // Then
         loaded.assertThatTheArchiveIsUsed();
@@ -125,14 +151,14 @@ class DistributionTest {
                 .doesNotContain(" org.jose4j.", " com.fasterxml.jackson.databind.");
 
         // When the JVM refuses the archive, it says nothing
-        start("other", " -XX:-UseCompactObjectHeaders").assertThatNoArchiveIsUsed();
+        start(home(), "other", " -XX:-UseCompactObjectHeaders").assertThatNoArchiveIsUsed();
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void aSentinelUsesTheArchiveThatWasShippedForIt() throws IOException {
-        try (NodeProcess first = node("first").start();
-                NodeProcess second = node("second")
+        try (NodeProcess first = node(home(), "founder").start();
+                NodeProcess second = node(home(), "joiner")
                         .arguments("--node-id", "2", "--join", first.internalAddress())
                         .start()) {
             await().atMost(LIMIT)
@@ -148,7 +174,7 @@ class DistributionTest {
                     .pid();
 
             assertThat(Files.readString(Path.of("/proc", Long.toString(sentinel), "maps")))
-                    .contains(lib().toRealPath() + "/sentinel-");
+                    .contains(lib().toRealPath() + "/sentinel.aot");
         }
     }
 
@@ -164,7 +190,7 @@ class DistributionTest {
                     .findFirst()
                     .orElseThrow();
             List<String> java = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    home().resolve("runtime/bin/java").toString(),
                     "-XX:AOTCache=" + archive,
                     "-XX:AOTMode=on",
                     "-XX:+UseCompactObjectHeaders",
@@ -192,15 +218,12 @@ class DistributionTest {
         List<String> help = List.of(home().resolve("bin/chronik").toString(), "--help");
 
         assertThat(environments)
-                .allSatisfy(environment -> assertThat(Command.run(LIMIT, environment, "", help)
-                                .expectSuccess()
-                                .out())
-                        .startsWith("Usage"));
+                .allSatisfy(environment -> assertThat(run(environment, help).out()).startsWith("Usage"));
     }
 
     @Test
     void aNodeRunsWithTheOperatorsCollectorAndNamesTheVariablesThatItDoesNotUse() {
-        try (NodeProcess node = node("first")
+        try (NodeProcess node = node(home(), "tuned")
                 .environment("KAFKA_HEAP_OPTS", "-Xmx256m -XX:+UseG1GC -Xlog:gc")
                 .environment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:MaxGCPauseMillis=20")
                 .start()) {
@@ -213,40 +236,34 @@ class DistributionTest {
     /// As under systemd or cron. The shell spells the name, because this JVM may have no locale either.
     @Test
     void textBeyondAsciiReachesACommandWithoutALocale() {
-        try (NodeProcess node = node("first").start()) {
-            String script =
-                    "echo v | \"$0\" produce t -q -k $'Z\\xc3\\xbcrich' -b $1 && \"$0\" consume t -e -o json -b $1";
-            List<String> command =
-                    List.of("bash", "-c", script, home().resolve("bin/chronik").toString(), node.bootstrap());
+        String script =
+                "echo v | \"$0\" produce t -q -k $'Z\\xc3\\xbcrich' -b $1 && \"$0\" consume t -e -o json -b $1";
+        List<String> command =
+                List.of("bash", "-c", script, home().resolve("bin/chronik").toString(), running.bootstrap());
 
-            String out = Command.run(LIMIT, Map.of("LC_ALL", "C"), "", command)
-                    .expectSuccess()
-                    .out();
+        String out = run(Map.of("LC_ALL", "C"), command).out();
 
-            assertThat(new String(out.getBytes(ISO_8859_1), UTF_8)).contains("Zürich");
-        }
+        assertThat(new String(out.getBytes(ISO_8859_1), UTF_8)).contains("Zürich");
     }
 
     /// The JVM says nothing when it is to inline a method that has another name now.
     @Test
     void whatANodeIsToldToInlineExists() throws ClassNotFoundException {
         String prefix = "-XX:CompileCommand=inline,";
-        try (NodeProcess node = node("first").start()) {
-            List<String[]> named = Stream.of(ProcessHandle.of(node.pid())
-                            .orElseThrow()
-                            .info()
-                            .arguments()
-                            .orElseThrow())
-                    .filter(flag -> flag.startsWith(prefix))
-                    .map(flag -> flag.substring(prefix.length()).split("::", -1))
-                    .toList();
+        List<String[]> named = Stream.of(ProcessHandle.of(running.pid())
+                        .orElseThrow()
+                        .info()
+                        .arguments()
+                        .orElseThrow())
+                .filter(flag -> flag.startsWith(prefix))
+                .map(flag -> flag.substring(prefix.length()).split("::", -1))
+                .toList();
 
-            assertThat(named).isNotEmpty();
-            for (String[] method : named) {
-                assertThat(Class.forName(method[0]).getDeclaredMethods())
-                        .extracting(Method::getName)
-                        .contains(method[1]);
-            }
+        assertThat(named).isNotEmpty();
+        for (String[] method : named) {
+            assertThat(Class.forName(method[0]).getDeclaredMethods())
+                    .extracting(Method::getName)
+                    .contains(method[1]);
         }
     }
 
@@ -254,19 +271,12 @@ class DistributionTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aCommandOpensFewJars() throws IOException {
-        Map<String, String> telling = Map.of(
-                "CHRONIK_JAVA_HOME",
-                System.getProperty("java.home"),
-                "CHRONIK_OPTS",
-                "-Dsun.misc.URLClassPath.debug=true");
-        try (NodeProcess node = node("first").start()) {
-            List<String> health = List.of(home().resolve("bin/chronik").toString(), "health", "-b", node.bootstrap());
+        Map<String, String> telling = Map.of("CHRONIK_OPTS", "-Dsun.misc.URLClassPath.debug=true");
+        List<String> health = List.of(home().resolve("bin/chronik").toString(), "health", "-b", running.bootstrap());
 
-            String told =
-                    Command.run(LIMIT, telling, "", health).expectSuccess().err();
+        String told = run(telling, health).err();
 
-            assertThat(told.lines().filter(line -> line.startsWith("Opening "))).hasSizeBetween(1, 5);
-        }
+        assertThat(told.lines().filter(line -> line.startsWith("Opening "))).hasSizeBetween(1, 5);
     }
 
     /// A JVM loads the whole of an archive when it starts.
@@ -274,37 +284,59 @@ class DistributionTest {
     void otherCommandsDoWithoutANodesClasses() throws IOException {
         // Given
         Path classes = directory.resolve("classes");
-        Map<String, String> java = Map.of("CHRONIK_JAVA_HOME", System.getProperty("java.home"));
-        Map<String, String> logging = new HashMap<>(java);
-        logging.put("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes);
-
+        Map<String, String> logging = Map.of("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes);
         List<String> version = List.of(home().resolve("bin/chronik").toString(), "version");
 
         // When
-        String said = Command.run(LIMIT, logging, "", version).expectSuccess().out();
+        String said = run(logging, version).out();
 
         // Then
-        assertThat(Command.run(LIMIT, java, "", version).expectSuccess().out())
-                .as("without a JVM")
-                .isEqualTo(said);
+        assertThat(run(Map.of(), version).out()).as("without a JVM").isEqualTo(said);
         loaded(classes).assertThatTheArchiveIsUsed();
         assertThat(classes).content().doesNotContain("io.chronik.server.Node ");
+    }
+
+    /// As after unpacking a tar.gz over another: the jars have the same names and times, and may have the same sizes.
+    @Test
+    void anotherBuildDoesNotUseTheArchivesThatItFinds() throws IOException {
+        // Given
+        Path home = directory.resolve("overwritten");
+        copyTo(home);
+        Files.delete(home.resolve("lib/build-id"));
+        Files.writeString(home.resolve("lib/build-id"), "another\n");
+        Path classes = directory.resolve("overwritten-classes");
+
+        // When
+        run(
+                Map.of("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes),
+                List.of(home.resolve("bin/chronik").toString(), "version"));
+
+        // Then
+        assertThat(loaded(classes).fromArchive()).isZero();
+        assertThat(loaded(classes).fromJars()).isPositive();
     }
 
     @Test
     void whoReplacesAJarGetsItsClassesAndAnArchiveOfThem() throws IOException {
         // Given
+        Path home = directory.resolve("patched");
+        copyTo(home);
         Path jar = list(lib(), ".jar").stream()
                 .filter(file -> file.getFileName().toString().startsWith("netty-common-"))
                 .findFirst()
                 .orElseThrow();
-        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minusSeconds(60)));
+        Path replaced = home.resolve("lib").resolve(jar.getFileName());
+        Files.delete(replaced);
+        Files.copy(jar, replaced);
+        // These locks save the training runs that a single node does not need.
+        Files.createDirectory(home.resolve("lib/commands.aot.lock"));
+        Files.createDirectory(home.resolve("lib/sentinel.aot.lock"));
 
         // When
-        Loaded first = start("first", "");
+        Loaded first = start(home, "before", "");
         // The archive is made at the lowest priority that others leave it.
-        await().atMost(LIMIT.multipliedBy(3)).until(() -> list(lib(), ".lock").isEmpty());
-        Loaded second = start("second", "");
+        await().atMost(LIMIT.multipliedBy(3)).until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
+        Loaded second = start(home, "after", "");
 
         // Then
         first.assertThatNoArchiveIsUsed();

@@ -120,7 +120,7 @@ class ShippedLibrariesTest {
                 .map(directory -> directory.resolve(name(directory)))
                 .filter(Files::isDirectory)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("no distribution; run mvn verify first"));
+                .orElseThrow(() -> new AssertionError("no distribution; run mvn package first"));
     }
 
     private static List<Path> list(Path directory) {

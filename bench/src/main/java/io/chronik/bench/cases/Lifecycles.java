@@ -37,7 +37,7 @@ final class Lifecycles {
 
     /// The same with a distribution that was unpacked just now and never started. Chronik only.
     static Measured firstStart(Recipe recipe, Path work) {
-        Distribution unpacked = Distribution.unpack(Distribution.tarball(), work);
+        Distribution unpacked = Distribution.unpack(Distribution.ofThisCheckout(), work);
         try {
             Measured measured = startAndStop(new ChronikRecipe(unpacked.launcher()), work);
             Topics.await(unpacked::hasClassArchive);

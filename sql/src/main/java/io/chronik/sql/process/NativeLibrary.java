@@ -32,8 +32,9 @@ final class NativeLibrary {
     static JarURLConnection find(String osName, String architecture) throws IOException {
         URL url = NativeLibrary.class.getResource("/" + resourceName(osName, architecture));
         if (url != null && url.openConnection() instanceof JarURLConnection jar) return jar;
-        throw new Failure("SQL is not available on " + osName + " (" + architecture + "): the distribution has DuckDB"
-                + " for Linux on x86-64 and ARM64; use the container image");
+        throw new Failure("SQL is not available on " + osName + " (" + architecture + "): this distribution has no"
+                + " DuckDB for it; on Linux install the tar.gz for this CPU (amd64 or arm64), elsewhere"
+                + " use the container image");
     }
 
     /// Unpacks the library, unless `directory` has an intact copy of this version.

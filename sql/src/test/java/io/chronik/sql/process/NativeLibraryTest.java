@@ -20,7 +20,8 @@ class NativeLibraryTest {
     void anUnsupportedPlatformIsNamed() {
         assertThatThrownBy(() -> NativeLibrary.find("FreeBSD", "riscv64"))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("SQL is not available on FreeBSD (riscv64)");
+                .hasMessageContaining("SQL is not available on FreeBSD (riscv64)")
+                .hasMessageContaining("the tar.gz for this CPU");
     }
 
     @Test
