@@ -180,11 +180,32 @@
   </build>
 
   <profiles>
-    <!-- For packaging/release: target/bom.json lists what the distribution contains. -->
     <profile>
-      <id>sbom</id>
+      <id>product</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution><id>completion-scripts</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For packaging/release, on top of `product`: adds the completion scripts again, and target/bom.json. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution><id>completion-scripts</id><phase>package</phase></execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -196,20 +217,6 @@
             </configuration>
             <executions>
               <execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>product</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution><id>completion-scripts</id><phase>none</phase></execution>
             </executions>
           </plugin>
         </plugins>

@@ -13,6 +13,7 @@
   <version>1</version>
 
   <properties>
+    <chronik.version>0.2.0-SNAPSHOT</chronik.version>
     <java.version>25</java.version>
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1</argLine>
   </properties>
@@ -22,6 +23,6 @@
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>0.2.0-SNAPSHOT</version><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${chronik.version}</version><scope>test</scope></dependency>
   </dependencies>
 </project>
