@@ -84,7 +84,7 @@ def check(shell: Shell, command: str, wanted: str, may_fail: bool) -> None:
             return
         if "# soon" not in command or time.monotonic() - began > PATIENCE_S:
             sys.exit(f"FAILED: {command}\nwanted:\n{wanted}saw, with exit code {code}:\n{seen}")
-        time.sleep(0.3)
+        time.sleep(0.3 if time.monotonic() - began < 5 else 2)
 
 
 def main(readme_page: str, steps_page: str, *prefix: str) -> None:
