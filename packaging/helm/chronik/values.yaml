@@ -16,10 +16,12 @@ image:
 
 # More lines of server.properties, such as `num.partitions: 6`. A change restarts the pods one at a time.
 config: {}
-# JVM flags. By default the heap is a quarter of the memory limit, which leaves the rest to the page cache.
+# JVM flags. By default the heap is a quarter of the memory limit. A larger heap leaves less for SQL and search.
 heapOptions: ""
 jvmOptions: ""
 
+# The node, SQL and search share the memory limit (docs/limits.md, "The memory budget"). 2Gi has room for search and two
+# queries at a time, 1Gi for search or one query, and 512Mi for neither.
 resources:
   requests:
     cpu: 500m

@@ -41,7 +41,7 @@ public final class NodeSearch implements AutoCloseable {
 
     public NodeSearch(ClusterContext cluster) {
         this.cluster = cluster;
-        SearchSettings settings = new SearchSettings(cluster.node().config());
+        SearchSettings settings = new SearchSettings(cluster);
         peers = new SearchPeers(cluster);
         topics = new IndexedTopics(cluster.metadata()::image, settings);
         local = new LocalIndexes(cluster, settings, topics, peers);

@@ -12,6 +12,7 @@ import io.chronik.server.child.ChildGroup;
 import io.chronik.server.child.ChildLaunch;
 import io.chronik.server.child.ChildProcess;
 import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.server.memory.ChildMemory.Reservation;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -46,7 +47,7 @@ final class SearchProcess implements AutoCloseable {
         children = new ChildGroup(settings.directory(), guard);
     }
 
-    /// @throws Failure if the child has ended. The next call starts another one.
+    /// @throws Failure if the child has ended, or gets no memory. The next call starts another one.
     List<IndexStatus> assign(SearchCall.Assign assignment) {
         try {
             SearchResponse response = running().send(assignment).get(ASSIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -63,15 +64,26 @@ final class SearchProcess implements AutoCloseable {
         }
     }
 
-    private synchronized ChildProcess<SearchCall, SearchResponse> running() throws IOException {
-        if (isClosed) throw new IOException("the node is shutting down");
+    /// Waits for memory without the monitor, which [#close] needs.
+    private ChildProcess<SearchCall, SearchResponse> running() throws IOException {
         var current = child;
         if (current != null) return current;
+        Reservation memory = settings.reserveMemory();
+        try {
+            return start();
+        } finally {
+            // If no child has started, this is the end of the previous one.
+            var _ = ended.thenRun(memory::close);
+        }
+    }
+
+    private synchronized ChildProcess<SearchCall, SearchResponse> start() throws IOException {
+        if (isClosed) throw new IOException("the node is shutting down");
         ChildLaunch launch = settings.launch();
         children.claim();
         // A child that was killed leaves its temporary files behind.
         Utils.delete(launch.directory().toFile());
-        current = children.start(launch, SearchCall.PROTOCOL);
+        var current = children.start(launch, SearchCall.PROTOCOL);
         child = current;
         starts.incrementAndGet();
         ended = current.ended();

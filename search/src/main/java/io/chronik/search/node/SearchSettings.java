@@ -8,7 +8,11 @@ import io.chronik.search.protocol.IndexingSettings;
 import io.chronik.server.child.ChildLaunch;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
-import java.lang.management.ManagementFactory;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.memory.ChildMemory;
+import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.server.memory.ProcessBudget;
+import io.chronik.server.memory.ProcessBudget.Child;
 import java.lang.module.ModuleFinder;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,20 +27,20 @@ public final class SearchSettings {
     public static final String DIRECTORY = "search";
 
     public static final String EMBEDDING_URL = "chronik.search.embedding.url";
-    static final String HEAP = "chronik.search.heap.bytes";
+    static final String HEAP = ProcessBudget.SEARCH_HEAP;
     static final String COPIES = "chronik.search.copies";
     static final String CONCURRENT = "chronik.search.max.concurrent.searches";
     static final String QUEUED = "chronik.search.max.queued.searches";
 
     private static final String EMBEDDING_MODEL = "chronik.search.embedding.model";
-    private static final long MIN_HEAP_BYTES = 256L << 20;
-    private static final long MAX_HEAP_BYTES = 4L << 30;
 
     private final NodeConfig config;
     private final NodeSettings settings;
+    private final ChildMemory memory;
 
-    SearchSettings(NodeConfig config) {
-        this.config = config;
+    SearchSettings(ClusterContext cluster) {
+        config = cluster.node().config();
+        memory = cluster.memory().children();
         settings = config.settings();
     }
 
@@ -108,17 +112,16 @@ public final class SearchSettings {
         return new ChildLaunch(
                 "search",
                 "io.chronik.search.child.SearchChild",
-                settings.text(HEAP).map(Long::parseLong).orElseGet(SearchSettings::defaultHeapBytes),
+                memory.budget().searchHeapBytes(),
                 settings.number("chronik.search.nice"),
                 hasVectorApi ? List.of("--add-modules", "jdk.incubator.vector") : List.of(),
                 List.of(directory().resolve("indexes").toString()),
                 directory().resolve("tmp"));
     }
 
-    private static long defaultHeapBytes() {
-        long memoryBytes = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-                .getTotalMemorySize();
-        return Math.clamp(memoryBytes / 16, MIN_HEAP_BYTES, MAX_HEAP_BYTES);
+    /// See [ChildMemory#reserve].
+    Reservation reserveMemory() {
+        return memory.reserve(Child.SEARCH);
     }
 
     private EffectiveConfig effective(ClusterImage image) {

@@ -2,6 +2,7 @@ package io.chronik.server.memory;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.base.MemoryPool;
@@ -14,11 +15,13 @@ import io.chronik.metadata.memory.MetadataCosts;
 import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.quorum.ImageListener;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +35,11 @@ public final class NodeMemory implements ImageListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
     private static final double NEARLY_FULL = 0.9;
+    private static final List<String> BUDGET_SETTINGS = List.of(
+            ProcessBudget.TOTAL, ProcessBudget.SQL_MEMORY, ProcessBudget.SQL_CONCURRENCY, ProcessBudget.SEARCH_HEAP);
 
     private final MemoryLimits limits;
+    private final Lazy<ChildMemory> children;
     private final Map<MemoryKind, MemoryPool> pools = new EnumMap<>(MemoryKind.class);
     private final Map<MemoryKind, LongAdder> rejections = new EnumMap<>(MemoryKind.class);
     private final Map<MemoryKind, RateLimitedLogger> logs = new EnumMap<>(MemoryKind.class);
@@ -53,6 +59,16 @@ public final class NodeMemory implements ImageListener {
             if (!MetadataCosts.KINDS.contains(kind))
                 pools.put(kind, new MemoryPool(limits.of(kind, image), limits.onRejected()));
         }
+        children = new Lazy<>(() -> new ChildMemory(BudgetInputs.read(heapBytes, properties)));
+        // Settings that overcommit the memory are logged at the start.
+        if (!Collections.disjoint(properties.keySet(), BUDGET_SETTINGS)) {
+            var _ = children.get();
+        }
+    }
+
+    /// The first call reads the container's limit.
+    public ChildMemory children() {
+        return children.get();
     }
 
     /// For the controller.
@@ -121,15 +137,17 @@ public final class NodeMemory implements ImageListener {
         return uses;
     }
 
-    /// A sentence for each limit that is nearly reached, if clients would be rejected at it.
+    /// A sentence for each limit that is nearly reached, if clients would be rejected at it, and for an overcommit.
     public List<String> warnings() {
-        return uses().stream()
+        Stream<String> nearlyFull = uses().stream()
                 .filter(use -> use.kind().rejectsClients() && use.usedBytes() > use.limitBytes() * NEARLY_FULL)
                 .map(use -> use.kind().contents()
                         + (pools.containsKey(use.kind()) ? " on node " + limits.nodeId() : "")
                         + " take " + 100 * use.usedBytes() / Math.max(1, use.limitBytes())
                         + " % of their memory limit: raise the heap or "
-                        + use.kind().setting())
-                .toList();
+                        + use.kind().setting());
+        Stream<String> overcommit =
+                children().overcommit().map(reason -> "on node " + limits.nodeId() + ", " + reason).stream();
+        return Stream.concat(nearlyFull, overcommit).toList();
     }
 }

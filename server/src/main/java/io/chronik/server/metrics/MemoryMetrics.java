@@ -1,11 +1,15 @@
 package io.chronik.server.metrics;
 
 import io.chronik.log.file.Tails;
+import io.chronik.server.memory.ChildMemory;
 import io.chronik.server.memory.NodeMemory;
+import io.chronik.server.memory.ProcessBudget;
+import io.chronik.server.memory.ProcessBudget.Child;
 import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.List;
+import java.util.Locale;
 
-/// The use and the limit of heap for each kind of state, and of the memory for the tails of the logs.
+/// The use and the limit of heap for each kind of state, of the tails of the logs, and of the memory budget.
 final class MemoryMetrics {
     private MemoryMetrics() {}
 
@@ -16,6 +20,23 @@ final class MemoryMetrics {
                 .add(tails.limitBytes());
         families.gauge("chronik_tail_partitions", "Partitions whose newest records are in memory.")
                 .add(tails.tails());
+    }
+
+    static void collect(MetricFamilies families, ChildMemory children) {
+        ProcessBudget budget = children.budget();
+        families.gauge("chronik_memory_budget_bytes", "The memory for the node and its child processes together.")
+                .add(budget.totalBytes());
+        Family reserved = families.gauge(
+                "chronik_memory_budget_reserved_bytes", "The part of that budget that these processes hold.", "process");
+        Family waiting = families.gauge(
+                "chronik_memory_budget_waiting_processes", "Child processes that wait for memory to start.", "process");
+        reserved.add(budget.nodeBytes(), "node");
+        reserved.add(ProcessBudget.TOOLS_BYTES, "tools");
+        for (Child child : Child.values()) {
+            String label = child.name().toLowerCase(Locale.ROOT);
+            reserved.add(children.reservedBytes(child), label);
+            waiting.add(children.waitingCount(child), label);
+        }
     }
 
     static void collect(MetricFamilies families, List<NodeMemory.Use> uses) {

@@ -129,6 +129,7 @@ public final class NodeMetrics {
 
     public void watch(NodeMemory limited) {
         memory.set(limited::uses);
+        register(families -> MemoryMetrics.collect(families, limited.children()));
     }
 
     /// For [io.chronik.server.net.listener.SocketServer].

@@ -2,6 +2,9 @@ package io.chronik.sql.node;
 
 import io.chronik.admin.sql.SqlPage;
 import io.chronik.base.Lane;
+import io.chronik.server.memory.ChildMemory;
+import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.server.memory.ProcessBudget.Child;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;
@@ -10,9 +13,10 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// The children that run queries. Each serves one query at a time, in the order of arrival, and ends when it has
-/// been idle for a while. Thread-safe.
+/// been idle for a while, or when another child needs its memory. Thread-safe.
 final class ChildPool {
     private static final String MAIN_CLASS = "io.chronik.sql.child.SqlChild";
 
@@ -20,6 +24,7 @@ final class ChildPool {
     private static final long REUSE_WAIT_MS = 500;
 
     private final EngineProcesses processes;
+    private final ChildMemory memory;
     private final Lane timers;
     private final int size;
     private final long idleMs;
@@ -27,6 +32,7 @@ final class ChildPool {
     // Guarded by this object's monitor.
     private final Deque<Idle> idle = new ArrayDeque<>();
     private final Deque<Turn> waiting = new ArrayDeque<>();
+    private final Deque<Claim> claims = new ArrayDeque<>();
     private int busy;
     private int ending;
 
@@ -35,8 +41,12 @@ final class ChildPool {
 
     private record Idle(EngineProcess<QueryCall, SqlPage> child, Lane.Timer timer) {}
 
-    ChildPool(EngineProcesses processes, Lane timers, int size, long idleMs) {
+    /// A query that has its turn, and waits for the memory of a new child or for another query's child.
+    private record Claim(Reservation reservation, CompletableFuture<EngineProcess<QueryCall, SqlPage>> reused) {}
+
+    ChildPool(EngineProcesses processes, ChildMemory memory, Lane timers, int size, long idleMs) {
         this.processes = processes;
+        this.memory = memory;
         this.timers = timers;
         this.size = size;
         this.idleMs = idleMs;
@@ -59,20 +69,34 @@ final class ChildPool {
         for (; busy < size && !waiting.isEmpty(); busy++) waiting.remove().complete(true);
     }
 
-    /// The child that was used last, whose code is compiled, or a new one.
+    /// The child that was used last, whose code is compiled, or a new one. Empty if there is no memory for one.
     ///
+    /// @param await waits for its argument, and returns false if the query has ended first
     /// @throws Failure if none can be started
-    EngineProcess<QueryCall, SqlPage> take() {
-        return takeIdle().orElseGet(() -> processes.start(MAIN_CLASS, QueryCall.PROTOCOL));
+    Optional<EngineProcess<QueryCall, SqlPage>> take(Predicate<CompletableFuture<?>> await) {
+        Claim claim;
+        synchronized (this) {
+            awaitEnding();
+            for (Idle next = idle.poll(); next != null; next = idle.poll()) {
+                next.timer().cancel();
+                if (next.child().resume()) return Optional.of(next.child());
+            }
+            claim = new Claim(memory.request(Child.QUERY), new CompletableFuture<>());
+            claims.add(claim);
+        }
+        boolean isWanted = await.test(CompletableFuture.anyOf(claim.reservation.decided(), claim.reused));
+        synchronized (this) {
+            if (!claims.remove(claim)) return Optional.of(claim.reused.resultNow());
+        }
+        if (isWanted && claim.reservation.sizeBytes() > 0)
+            return Optional.of(processes.start(MAIN_CLASS, QueryCall.PROTOCOL, claim.reservation));
+        claim.reservation.close();
+        return Optional.empty();
     }
 
-    private synchronized Optional<EngineProcess<QueryCall, SqlPage>> takeIdle() {
-        awaitEnding();
-        for (Idle next = idle.poll(); next != null; next = idle.poll()) {
-            next.timer().cancel();
-            if (next.child().isAlive()) return Optional.of(next.child());
-        }
-        return Optional.empty();
+    /// Why no child can start now, as a clause.
+    String shortage() {
+        return memory.shortage(Child.QUERY);
     }
 
     private synchronized void awaitEnding() {
@@ -97,7 +121,14 @@ final class ChildPool {
     }
 
     synchronized void putBack(EngineProcess<QueryCall, SqlPage> child) {
-        idle.push(new Idle(child, timers.after(idleMs, () -> retire(child))));
+        child.onIdle();
+        if (claims.isEmpty()) {
+            idle.push(new Idle(child, timers.after(idleMs, () -> retire(child))));
+        } else if (child.resume()) {
+            Claim next = claims.remove();
+            next.reservation.close();
+            next.reused.complete(child);
+        }
     }
 
     private synchronized void retire(EngineProcess<QueryCall, SqlPage> child) {
@@ -105,10 +136,10 @@ final class ChildPool {
     }
 
     synchronized int busyCount() {
-        return busy;
+        return busy - claims.size();
     }
 
     synchronized int waitingCount() {
-        return waiting.size();
+        return waiting.size() + claims.size();
     }
 }

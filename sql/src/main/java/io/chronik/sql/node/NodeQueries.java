@@ -10,9 +10,10 @@ import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.child.ClusterAccess;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.memory.ChildMemory;
+import io.chronik.server.memory.ProcessBudget;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;
-import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import java.util.HashSet;
@@ -30,7 +31,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     static final String UNREAD_TIMEOUT = "chronik.sql.unread.timeout.ms";
     private static final String ENABLE = "chronik.sql.enable";
     private static final String GRANT_REQUIRED = "chronik.sql.grant.required";
-    private static final String CONCURRENT = "chronik.sql.max.concurrent.queries";
+    private static final String CONCURRENT = ProcessBudget.SQL_CONCURRENCY;
     private static final String QUEUED = "chronik.sql.max.queued.queries";
 
     /// The group whose READ permission grants SQL, and the client id of callers that have none.
@@ -45,7 +46,6 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
 
     private final ClusterContext cluster;
     private final NodeSettings settings;
-    private final QueryLimits limits;
     private final int concurrency;
     private final ChildPool pool;
     private final QueryMetrics metrics;
@@ -60,10 +60,10 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     public NodeQueries(ClusterContext cluster, EngineProcesses processes) {
         this.cluster = cluster;
         settings = cluster.node().config().settings();
-        limits = processes.limits();
-        concurrency = settings.text(CONCURRENT).map(Integer::parseInt).orElse(processes.defaultConcurrency());
-        pool = new ChildPool(
-                processes, cluster.node().lanes().lane("sql"), concurrency, settings.longNumber("chronik.sql.idle.ms"));
+        ChildMemory memory = cluster.memory().children();
+        concurrency = memory.budget().concurrency();
+        long idleMs = settings.longNumber("chronik.sql.idle.ms");
+        pool = new ChildPool(processes, memory, cluster.node().lanes().lane("sql"), concurrency, idleMs);
         metrics = new QueryMetrics(pool);
     }
 
@@ -135,7 +135,8 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                                 text.length() > MAX_LOGGED_CHARS ? text.substring(0, MAX_LOGGED_CHARS) + "..." : text));
         String clientId = caller.clientId().isEmpty() ? NAME : caller.clientId();
         Optional<SqlError> error = run.run(
-                turn, () -> new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits));
+                turn,
+                limits -> new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits));
         SqlStats stats = slot.stats();
         metrics.onEnded(error, stats);
         AdminChange ended = event("SQL query ended", id)

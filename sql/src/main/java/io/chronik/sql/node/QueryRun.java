@@ -7,12 +7,13 @@ import io.chronik.server.child.ChildEnded;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;
+import io.chronik.sql.protocol.QueryLimits;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /// Takes one query from the queue through a child to its reader. It blocks, so it has a thread of its own.
 final class QueryRun {
@@ -38,13 +39,18 @@ final class QueryRun {
 
     /// Returns the query's error, if any, when its child is free again. `start` is called when the query's turn has
     /// come, because the node's keys may change meanwhile.
-    Optional<SqlError> run(ChildPool.Turn turn, Supplier<QueryCall> start) {
+    Optional<SqlError> run(ChildPool.Turn turn, Function<QueryLimits, QueryCall> start) {
         try {
             if (!await(turn, " in the queue, behind other queries (chronik.sql.max.concurrent.queries)"))
                 return stopped();
-            EngineProcess<QueryCall, SqlPage> child = pool.take();
+            var taken = pool.take(memory -> await(memory, " in the queue, where " + pool.shortage()));
+            if (taken.isEmpty()) {
+                slot.stop(new SqlError(SqlError.Kind.OUT_OF_MEMORY, pool.shortage()));
+                return stopped();
+            }
+            EngineProcess<QueryCall, SqlPage> child = taken.get();
             try {
-                return readPages(child, start.get());
+                return readPages(child, start.apply(child.limits()));
             } finally {
                 release(child);
             }

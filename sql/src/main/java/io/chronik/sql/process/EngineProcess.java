@@ -1,6 +1,8 @@
 package io.chronik.sql.process;
 
 import io.chronik.server.child.ChildProcess;
+import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +25,9 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     private static final long WATCH_INTERVAL_MS = 25;
 
     private final ChildProcess<Q, A> child;
+    private final Reservation memory;
     private final long limitBytes;
+    private final QueryLimits limits;
     private final Path home;
     private final Path codecs;
     private final CompletableFuture<String> ended;
@@ -31,9 +35,11 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     private volatile boolean isKilled;
     private volatile boolean exceededMemory;
 
-    EngineProcess(ChildProcess<Q, A> child, long limitBytes, Path home, Path codecs) {
+    EngineProcess(ChildProcess<Q, A> child, Reservation memory, QueryLimits limits, Path home, Path codecs) {
         this.child = child;
-        this.limitBytes = limitBytes;
+        this.memory = memory;
+        this.limitBytes = memory.sizeBytes();
+        this.limits = limits;
         this.home = home;
         this.codecs = codecs;
         ended = child.ended();
@@ -48,6 +54,7 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
             }
+            memory.close();
             deleteFiles();
             onEnded.run();
             cleanedUp.complete(true);
@@ -72,6 +79,21 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     /// See [ChildProcess#send].
     public CompletableFuture<A> send(Q request) {
         return child.send(request);
+    }
+
+    /// What a query may use in this process.
+    public QueryLimits limits() {
+        return limits;
+    }
+
+    /// Until [#resume], the process is killed if another child needs its memory.
+    public void onIdle() {
+        memory.onIdle(() -> kill("another process needed its memory"));
+    }
+
+    /// False if the process has ended.
+    public boolean resume() {
+        return memory.resume() && isAlive();
     }
 
     public boolean isAlive() {

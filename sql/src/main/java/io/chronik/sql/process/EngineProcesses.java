@@ -8,9 +8,10 @@ import io.chronik.server.child.ChildProtocol;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.server.memory.ProcessBudget;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.JarURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,21 +24,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts the children of one node that run DuckDB. Thread-safe.
 public final class EngineProcesses implements AutoCloseable {
-    public static final String MEMORY = "chronik.sql.memory.bytes";
+    public static final String MEMORY = ProcessBudget.SQL_MEMORY;
     static final String LIBRARY_DIRECTORY = "chronik.sql.library.dir";
     private static final String THREADS = "chronik.sql.threads";
     private static final String LAUNCHER = "io.chronik.sql.child.EngineLauncher";
     private static final String CODECS = "codecs";
-    private static final int MAX_DEFAULT_THREADS = 8;
 
     private final Path directory;
     private final Path libraryDirectory;
     private final Path childDirectories;
     private final ChildGroup children;
     private final FeatureGuard guard;
-    private final MemoryBudget memory;
-    private final QueryLimits limits;
-    private final int defaultConcurrency;
+    private final NodeSettings settings;
     private final int nice;
     private final Set<EngineProcess<?, ?>> running = ConcurrentHashMap.newKeySet();
     private final AtomicLong started = new AtomicLong();
@@ -48,7 +46,7 @@ public final class EngineProcesses implements AutoCloseable {
 
     public EngineProcesses(NodeConfig config, FeatureGuard guard) {
         this.guard = guard;
-        NodeSettings settings = config.settings();
+        settings = config.settings();
         directory = config.storage().directory().resolve("sql").toAbsolutePath();
         children = new ChildGroup(directory, guard);
         libraryDirectory = settings.text(LIBRARY_DIRECTORY)
@@ -56,16 +54,6 @@ public final class EngineProcesses implements AutoCloseable {
                 .map(path -> Path.of(path, "chronik-sql-" + config.nodeId()).toAbsolutePath())
                 .orElse(directory.resolve("library"));
         childDirectories = directory.resolve("children");
-        long machineBytes = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-                .getTotalMemorySize();
-        memory = settings.text(MEMORY)
-                .map(bytes -> new MemoryBudget(Long.parseLong(bytes)))
-                .orElse(MemoryBudget.defaultFor(machineBytes));
-        defaultConcurrency = memory.defaultConcurrency(machineBytes);
-        int threads = settings.text(THREADS)
-                .map(Integer::parseInt)
-                .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_THREADS));
-        limits = new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"));
         nice = settings.number("chronik.sql.nice");
     }
 
@@ -79,20 +67,23 @@ public final class EngineProcesses implements AutoCloseable {
         children.claim();
     }
 
-    /// How many queries this machine has the memory to run at a time.
-    public int defaultConcurrency() {
-        return defaultConcurrency;
-    }
-
-    public QueryLimits limits() {
-        return limits;
-    }
-
     /// The `main` method of `mainClass` gets [#directory] as its argument. The child has its own `java.io.tmpdir`,
     /// which is deleted when it ends. The first call unpacks DuckDB, which takes about a second.
     ///
+    /// @param reservation must be granted. It is closed when the child has ended, or has failed to start.
     /// @throws Failure if the child cannot be started
-    public synchronized <Q, A> EngineProcess<Q, A> start(String mainClass, ChildProtocol<Q, A> protocol) {
+    public <Q, A> EngineProcess<Q, A> start(String mainClass, ChildProtocol<Q, A> protocol, Reservation reservation) {
+        try {
+            return launch(mainClass, protocol, reservation);
+        } catch (RuntimeException | Error e) {
+            reservation.close();
+            throw e;
+        }
+    }
+
+    private synchronized <Q, A> EngineProcess<Q, A> launch(
+            String mainClass, ChildProtocol<Q, A> protocol, Reservation reservation) {
+        EngineMemory memory = new EngineMemory(reservation.sizeBytes());
         if (isClosed) throw new Failure("the node is shutting down");
         try {
             if (driverJar == null) driverJar = prepare();
@@ -113,7 +104,7 @@ public final class EngineProcesses implements AutoCloseable {
                     List.of(driverJar, mainClass, directory.toString()),
                     home);
             var process =
-                    new EngineProcess<>(children.start(launch, protocol), memory.residentBytes(), home, codecs);
+                    new EngineProcess<>(children.start(launch, protocol), reservation, limits(memory), home, codecs);
             running.add(process);
             process.watch(() -> running.remove(process));
             return process;
@@ -122,6 +113,13 @@ public final class EngineProcesses implements AutoCloseable {
         } catch (ChildEnded e) {
             throw new Failure("cannot run the SQL process: " + e.getMessage(), e);
         }
+    }
+
+    private QueryLimits limits(EngineMemory memory) {
+        int threads = settings.text(THREADS)
+                .map(Integer::parseInt)
+                .orElse(memory.defaultThreads(Runtime.getRuntime().availableProcessors()));
+        return new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"));
     }
 
     private String prepare() throws IOException {

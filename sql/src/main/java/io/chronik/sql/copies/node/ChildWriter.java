@@ -8,6 +8,8 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.server.child.ClusterAccess;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.server.memory.ProcessBudget.Child;
 import io.chronik.sql.copies.child.CopyCall;
 import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.process.EngineProcess;
@@ -30,10 +32,14 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     /// Otherwise a child that cannot run would be started for every partition in turn.
     private static final long RESTART_PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
 
+    /// A new child keeps its memory this long, so that queries that wait for it do not cause a start for every file.
+    private static final long MIN_TURN_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final ClusterContext cluster;
     private final EngineProcesses processes;
     private final long bytesPerSecond;
     private @Nullable EngineProcess<CopyCall, WrittenFile> child;
+    private long startedNs;
     private long lastUsedNs;
     private @Nullable String lastDeath;
 
@@ -51,9 +57,11 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
         if (lastDeath != null && System.nanoTime() - lastUsedNs < RESTART_PAUSE_NS) throw new Failure(lastDeath);
         lastDeath = null;
         EngineProcess<CopyCall, WrittenFile> process = child;
-        if (process == null || !process.isAlive() || process.isBloated()) {
+        if (process == null || !process.resume() || process.isBloated()) {
             close();
-            process = processes.start(MAIN_CLASS, CopyCall.PROTOCOL);
+            Reservation memory = cluster.memory().children().reserve(Child.COPIER);
+            process = processes.start(MAIN_CLASS, CopyCall.PROTOCOL, memory);
+            startedNs = System.nanoTime();
             child = process;
         }
         var access = ClusterAccess.of(cluster.client(), Impersonation.OF_NODE);
@@ -74,11 +82,13 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
             throw new Failure("the node is shutting down", e);
         } finally {
             lastUsedNs = System.nanoTime();
+            if (lastUsedNs - startedNs >= MIN_TURN_NS) process.onIdle();
         }
     }
 
     void closeIfIdle(long idleMs) {
         if (System.nanoTime() - lastUsedNs >= TimeUnit.MILLISECONDS.toNanos(idleMs)) close();
+        else if (child != null) child.onIdle();
     }
 
     @Override

@@ -1,20 +1,18 @@
 package io.chronik.sql.process;
 
 /// How a child's resident memory is divided. DuckDB's limit leaves room, because it does not cover all allocations.
-record MemoryBudget(long residentBytes) {
+record EngineMemory(long residentBytes) {
     private static final long MIB = 1 << 20;
 
     /// Classes, compiled code, thread stacks and DuckDB's library.
     private static final long OVERHEAD_BYTES = 96 * MIB;
 
-    static MemoryBudget defaultFor(long machineBytes) {
-        return new MemoryBudget(Math.clamp(machineBytes / 8, 512 * MIB, 4096 * MIB));
-    }
+    private static final long MIN_THREAD_BYTES = 30 * MIB;
+    private static final int MAX_DEFAULT_THREADS = 8;
 
-    /// How many children fit into half of the machine's memory, from one to three. The rest is for the node, which a
-    /// container's runtime may kill together with a child.
-    int defaultConcurrency(long machineBytes) {
-        return Math.clamp(machineBytes / 2 / residentBytes, 1, 3);
+    /// Each thread holds memory that DuckDB cannot spill.
+    int defaultThreads(int cores) {
+        return Math.clamp(engineBytes() / MIN_THREAD_BYTES, 1, Math.min(cores, MAX_DEFAULT_THREADS));
     }
 
     long heapBytes() {
