@@ -33,7 +33,8 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// `integration-tests/upgrade.sh`: takes a secured cluster of an earlier release to this build, back, and forward
 /// again under load, then finalizes. Node 2 is always killed instead of stopped, so that each build also recovers
-/// what the other has left in a crash.
+/// what the other has left in a crash. If both builds have the same metadata version, there is nothing to finalize, and
+/// each build must read the other's schemas, queue and trash.
 public final class RollingUpgradeCommand {
     private static final String PASSWORD = "a password of the shop";
     private static final String CONSUME_AS_QUEUE = "consume shop-input --share -g shop-queue -n 1";
@@ -44,6 +45,7 @@ public final class RollingUpgradeCommand {
     private final Path security = directory.resolve("security");
     private final ClusterProcess cluster;
     private final long startNs = System.nanoTime();
+    private boolean needsFinalizing;
 
     private RollingUpgradeCommand(Path oldBuild) {
         this.oldBuild = oldBuild;
@@ -69,18 +71,29 @@ public final class RollingUpgradeCommand {
         secure();
         try (ExactlyOnceLoad load = new ExactlyOnceLoad(cluster)) {
             load.awaitProgress();
-            assertThat(fails(newBuild, "cluster upgrade finalize")).contains("not supported by the release on nodes");
+            JsonNode before = check().path("upgrade");
+            needsFinalizing = before.path("metadataVersion").asInt() < before.path("targetVersion").asInt();
+            if (needsFinalizing) {
+                assertThat(fails(newBuild, "cluster upgrade finalize"))
+                        .contains("not supported by the release on nodes");
+            } else {
+                useNewerFeatures("before");
+            }
             upgrade(load);
-            administerBeforeFinalizing();
+            assertThat(check().findValuesAsText("release"))
+                    .hasSize(3)
+                    .noneMatch(before.findValuesAsText("release")::contains);
+            administer();
+            if (needsFinalizing) rejectsNewerFeatures();
+            else useNewerFeatures("upgraded");
             causeSnapshots();
             for (int id : cluster.ids()) restart(id, oldBuild, load);
             administerAfterRollback();
             upgrade(load);
             report(succeeds(newBuild, "cluster upgrade finalize"));
-            succeeds(newBuild, "schema register shop-value " + schema());
-            succeeds(newBuild, CONSUME_AS_QUEUE);
+            useNewerFeatures("after");
             load.awaitProgress();
-            rejectsTheOldBuild(load);
+            if (needsFinalizing) rejectsTheOldBuild(load);
             report(load.finish());
         }
     }
@@ -105,10 +118,17 @@ public final class RollingUpgradeCommand {
         report("the old cluster requires TLS, SASL and ACLs");
     }
 
-    /// In the order that the check gives.
+    /// In the order that the check gives, which lists only the nodes that lack a metadata version.
     private void upgrade(ExactlyOnceLoad load) throws IOException {
-        for (JsonNode id : check().at("/upgrade/restartOrder")) restart(id.asInt(), newBuild, load);
-        assertThat(check().at("/upgrade/state").asText()).isEqualTo("ready-to-finalize");
+        List<Integer> order = needsFinalizing
+                ? check().at("/upgrade/restartOrder").valueStream().map(JsonNode::asInt).toList()
+                : cluster.ids();
+        for (int id : order) restart(id, newBuild, load);
+        assertState("ready-to-finalize");
+    }
+
+    private void assertState(String unlessFinalized) throws IOException {
+        assertThat(check().at("/upgrade/state").asText()).isEqualTo(needsFinalizing ? unlessFinalized : "finalized");
     }
 
     private void restart(int id, Path build, ExactlyOnceLoad load) throws IOException {
@@ -130,13 +150,21 @@ public final class RollingUpgradeCommand {
         return new ObjectMapper().readTree(succeeds(newBuild, "cluster upgrade check --max-wait 90 -o json"));
     }
 
-    /// What the old build has keeps working, and nothing that it lacks gets written.
-    private void administerBeforeFinalizing() throws IOException {
-        assertThat(succeeds(newBuild, "cluster health")).contains("An upgrade is not finalized");
+    private void administer() {
         succeeds(newBuild, "topic create shop-new -r 3");
         succeeds(newBuild, "topic delete doomed");
         succeeds(newBuild, "security acl add shop describe cluster");
         succeeds(newBuild, "security rotate --directory " + security);
+    }
+
+    private void useNewerFeatures(String step) throws IOException {
+        succeeds(newBuild, "schema register shop-" + step + " " + schema());
+        succeeds(newBuild, CONSUME_AS_QUEUE);
+    }
+
+    /// Nothing that the old build lacks gets written.
+    private void rejectsNewerFeatures() throws IOException {
+        assertThat(succeeds(newBuild, "cluster health")).contains("An upgrade is not finalized");
         for (String feature : List.of(
                 "schema register shop-value " + schema(),
                 "topic alter shop-new -c chronik.value.schema.validation=id",
@@ -172,8 +200,14 @@ public final class RollingUpgradeCommand {
     }
 
     private void administerAfterRollback() throws IOException {
-        assertThat(check().at("/upgrade/state").asText()).isEqualTo("not-started");
+        assertState("not-started");
         assertThat(succeeds(newBuild, "topic list")).contains("shop-new").doesNotContain("doomed");
+        if (!needsFinalizing) {
+            assertThat(succeeds(oldBuild, "schema list")).contains("shop-before", "shop-upgraded");
+            succeeds(oldBuild, "topic restore doomed");
+            useNewerFeatures("rolled-back");
+            check();
+        }
         succeeds(oldBuild, "security renew --directory " + security);
         succeeds(newBuild, "cluster health");
     }
