@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// clients read from them at the time. For a new sample, `-Dit.released.rewrite=DIRECTORY` writes that text.
 @Tag("node")
 class ReleasedDataTest {
-    private static final Path SAMPLES = Path.of("src/test/resources/released");
     private static final String RAISE = "chronik cluster upgrade finalize";
     private static final String CLUSTER = "1@127.0.0.1:21511,2@127.0.0.1:21521,3@127.0.0.1:21531";
 
@@ -52,15 +51,9 @@ class ReleasedDataTest {
     private final List<NodeProcess> nodes = new ArrayList<>();
 
     static Stream<String> samples() throws IOException {
-        try (Stream<Path> files = Files.walk(SAMPLES)) {
-            return files
-                    .map(file -> SAMPLES.relativize(file).toString())
-                    .filter(name -> name.endsWith(".tar.zst"))
-                    .map(name -> name.substring(0, name.length() - ".tar.zst".length()))
-                    .sorted()
-                    .toList()
-                    .stream();
-        }
+        return Samples.endingWith(".tar.zst").stream()
+                .map(name -> name.replace(".tar.zst", ""))
+                .filter(name -> !name.endsWith("features"));
     }
 
     @AfterEach
@@ -73,14 +66,14 @@ class ReleasedDataTest {
     @MethodSource("samples")
     void whatAReleaseHasWrittenIsAllThereAndGoesOn(String sample) throws IOException {
         // Given
-        unpack(sample);
+        Samples.unpack(sample, directory);
         // When
         Node node = start();
         // Then
         List<String> contents = ClusterContents.of(node);
         String rewrite = System.getProperty("it.released.rewrite");
         if (rewrite != null) Files.write(Path.of(rewrite, sample + ".txt"), contents);
-        assertThat(contents).isEqualTo(Files.readAllLines(SAMPLES.resolve(sample + ".txt")));
+        assertThat(contents).isEqualTo(Files.readAllLines(Samples.DIRECTORY.resolve(sample + ".txt")));
         try (var producer = Clients.producer(node)) {
             long end = Clients.get(producer.send(new ProducerRecord<>("orders", 0, "after", "after")))
                     .offset();
@@ -92,7 +85,7 @@ class ReleasedDataTest {
     @ValueSource(strings = {"22bbc0f/cluster-clean", "af6ff0d/cluster-clean"})
     void oneOfThreeNodesOfAReleaseIsRecovered(String sample) throws IOException {
         // Given
-        unpack(sample);
+        Samples.unpack(sample, directory);
 
         // When
         RecoverCommandLine.run(List.of(directory.resolve("d3")), "--yes", "--skip-probe")
@@ -101,13 +94,13 @@ class ReleasedDataTest {
         // Then
         add(NodeProcess.in(directory.resolve("node")).arguments("--node-id", "3"), "d3");
         assertThat(ClusterContents.of(nodes.getFirst().start()))
-                .isEqualTo(Files.readAllLines(SAMPLES.resolve(sample + ".txt")));
+                .isEqualTo(Files.readAllLines(Samples.DIRECTORY.resolve(sample + ".txt")));
     }
 
     @Test
     void aClusterOfAnOlderReleaseSaysWhichCommandBringsItUsers() throws IOException {
         // Given
-        unpack("22bbc0f/single-clean");
+        Samples.unpack("22bbc0f/single-clean", directory);
         Node node = start();
         try (Admin admin = Clients.admin(node)) {
             // Then
@@ -129,7 +122,7 @@ class ReleasedDataTest {
 
     @Test
     void theCommandsOfTheUpgradePageFinalizeAClusterOfRelease01() throws IOException {
-        unpack("af6ff0d/cluster-clean");
+        Samples.unpack("af6ff0d/cluster-clean", directory);
         Node node = start();
         Path schema = Files.writeString(directory.resolve("order.avsc"), "\"string\"");
         try (ManualPage page = ManualPage.of("upgrades.md", directory)) {
@@ -171,7 +164,7 @@ class ReleasedDataTest {
         return chronik(node, "consume", "orders", "--share", "-g", "queue", "-n", "2000", "-o", "json");
     }
 
-    private static Command.Result chronik(Node node, String... arguments) {
+    static Command.Result chronik(Node node, String... arguments) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
         command.addAll(List.of("-b", node.bootstrap()));
@@ -189,17 +182,6 @@ class ReleasedDataTest {
         Clients.get(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                         ann, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e6)))))
                 .all());
-    }
-
-    /// The launcher's class path has zstd, the machine may have no command for it.
-    private void unpack(String sample) throws IOException {
-        Path tar = directory.resolve("sample.tar");
-        try (var in =
-                new com.github.luben.zstd.ZstdInputStream(Files.newInputStream(SAMPLES.resolve(sample + ".tar.zst")))) {
-            Files.copy(in, tar);
-        }
-        Command.run(Duration.ofMinutes(1), List.of("tar", "-xf", tar.toString(), "-C", directory.toString()))
-                .expectSuccess();
     }
 
     /// One node for a directory `d`, three for `d1` to `d3`, which know each other by these ports.

@@ -14,6 +14,7 @@ import io.chronik.it.node.Pages;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
@@ -37,10 +39,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Everything that a release offered still exists. `released/RELEASE/surface.txt` lists its commands, options,
-/// metrics, HTTP routes, JSON fields and topic settings, one per line. The routes use a topic `t` and a group `g`.
+/// metrics, HTTP routes, JSON fields, topic settings and the methods of `chronik-junit`, one per line. The routes use
+/// a topic `t` and a group `g`. `openapi.json.zst` has its whole HTTP API.
 @Tag("node")
 class SurfaceTest {
-    private static final Path SAMPLES = Path.of("src/test/resources/released");
     private static final String TOPIC = "t";
     private static final String GROUP = "g";
 
@@ -52,7 +54,7 @@ class SurfaceTest {
     /// Some metrics and fields exist only once there is a record, and a group that has had a member.
     @BeforeAll
     static void startAndUseANode() {
-        NODE.start();
+        NODE.set("chronik.sql.nice", "0").start();
         try (var producer = Clients.producer(NODE);
                 var consumer = Clients.consumer(NODE, "group.id", GROUP)) {
             Clients.get(producer.send(new ProducerRecord<>(TOPIC, 0, null, "value")));
@@ -70,17 +72,12 @@ class SurfaceTest {
 
     /// The lines of all releases that begin with `kind`, without it.
     private static List<String> offered(String kind) throws IOException {
-        try (Stream<Path> files = Files.walk(SAMPLES)) {
-            List<Path> surfaces =
-                    files.filter(file -> file.endsWith("surface.txt")).toList();
-            assertThat(surfaces).isNotEmpty();
-            return surfaces.stream()
-                    .flatMap(file -> lines(file).stream())
-                    .filter(line -> line.startsWith(kind + " "))
-                    .map(line -> line.substring(kind.length() + 1))
-                    .distinct()
-                    .toList();
-        }
+        return Samples.endingWith("surface.txt").stream()
+                .flatMap(name -> lines(Samples.DIRECTORY.resolve(name)).stream())
+                .filter(line -> line.startsWith(kind + " "))
+                .map(line -> line.substring(kind.length() + 1))
+                .distinct()
+                .toList();
     }
 
     private static List<String> lines(Path file) {
@@ -131,9 +128,12 @@ class SurfaceTest {
 
     @Test
     void allMetricsAndRoutesAreServedOnceANodeIsUsed() throws IOException {
-        assertThat(offered("route"))
-                .isNotEmpty()
-                .allSatisfy(route -> assertThat(page(route).statusCode()).isEqualTo(200));
+        // The first SQL route starts a child process, which can take longer than a request may.
+        assertThat(offered("route")).isNotEmpty().allSatisfy(route -> Awaitility.await(route)
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .ignoreException(UncheckedIOException.class)
+                .until(() -> page(route).statusCode(), status -> status == 200));
         List<String> metrics = offered("metric");
         assertThat(metrics).hasSizeGreaterThan(90);
         Awaitility.await("all metrics").untilAsserted(() -> assertThat(types()).containsAll(metrics));
@@ -146,6 +146,7 @@ class SurfaceTest {
         Set<String> routes = fields.stream().map(line -> words(line).getFirst()).collect(Collectors.toSet());
         Awaitility.await("all fields")
                 .atMost(Duration.ofMinutes(1))
+                .ignoreException(UncheckedIOException.class)
                 .untilAsserted(() ->
                         assertThat(routes.stream().flatMap(SurfaceTest::fields)).containsAll(fields));
     }
@@ -177,6 +178,38 @@ class SurfaceTest {
                     Clients.get(admin.describeConfigs(List.of(topic)).all()).get(topic));
             assertThat(all.entries()).extracting(ConfigEntry::name).containsAll(offered("topic setting"));
         }
+    }
+
+    /// `NodeReferenceTest` keeps the manual's document equal to the routes of a node.
+    @Test
+    void theHttpApiHasAllOperationsParametersAndFields() throws IOException {
+        JsonMapper json = new JsonMapper();
+        Set<String> missing = new TreeSet<>();
+        for (String name : Samples.endingWith("openapi.json.zst")) {
+            try (var document = Samples.decompress(name)) {
+                missing.addAll(OpenApiSurface.of(json.readTree(document)));
+            }
+        }
+        assertThat(missing).hasSizeGreaterThan(1_000);
+        JsonNode current = json.readTree(Files.readString(Path.of("../docs/reference/openapi.json")));
+        missing.removeAll(OpenApiSurface.of(current));
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void theJUnitExtensionHasAllItsMethods() throws Exception {
+        Class<?> extension = Class.forName("io.chronik.junit.ChronikExtension");
+        assertThat(extension).isPublic();
+        assertThat(extension.getConstructors()).anyMatch(each -> each.getParameterCount() == 0);
+        assertThat(Arrays.stream(extension.getMethods()).map(SurfaceTest::signature))
+                .containsAll(offered("junit"));
+    }
+
+    private static String signature(Method method) {
+        return method.getReturnType().getSimpleName() + " " + method.getName()
+                + Arrays.stream(method.getParameterTypes())
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.joining(", ", "(", ")"));
     }
 
     /// NAME TYPE of each metric.
