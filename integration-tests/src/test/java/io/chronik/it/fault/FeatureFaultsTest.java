@@ -42,7 +42,7 @@ class FeatureFaultsTest {
     @Test
     void aNodeWithBrokenFeaturesServesRecordsAndNamesTheCauses() throws Exception {
         String postgres = "127.0.0.1:" + Ports.free(1);
-        try (NodeProcess node = without("duckdb|lucene-core|chronik-console|/console/target/")) {
+        try (NodeProcess node = without("duckdb|lucene-core|chronik-(console|telemetry)|/(console|telemetry)/target/")) {
             node.set("chronik.sql.postgres.listener", postgres).start();
             createTopic(node);
             assertThat(produce(node)).isZero();
@@ -53,9 +53,11 @@ class FeatureFaultsTest {
                     var statement = connection.createStatement()) {
                 assertThatThrownBy(() -> statement.execute("select * from t")).hasMessageContaining("DuckDB");
             }
+            assertThat(chronik(node, "client", "list")).contains("TelemetryFeature");
+            assertThat(Pages.get(node.httpAddress(), "/v1/overview").body()).contains("ConsoleFeature");
             assertThat(chronik(node, "health")).contains("DuckDB", "org.apache.lucene", "ConsoleFeature");
             assertThat(Pages.get(node.httpAddress(), "/metrics").body())
-                    .contains("failed{feature=\"sql\"} 1", "failed{feature=\"telemetry\"} 0");
+                    .contains("failed{feature=\"sql\"} 1", "failed{feature=\"telemetry\"} 1");
 
             assertThat(node.terminate()).isZero();
             node.start();

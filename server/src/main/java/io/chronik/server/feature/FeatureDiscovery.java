@@ -21,10 +21,11 @@ import java.util.TreeSet;
 final class FeatureDiscovery {
     private static final String SERVICES = "META-INF/services/io.chronik.server.feature.Feature";
 
-    /// Each line has a feature's class and its name.
+    /// Each line has a feature's class, its name, and any number of extension tags and HTTP paths.
     private static final String OPTIONAL = "META-INF/chronik/optional-features";
 
-    private record Unloadable(String name, Throwable cause) implements Feature {
+    /// Stands in for a feature, so that its guard rejects the requests for `tagsAndPaths`.
+    private record Unloadable(String name, List<String> tagsAndPaths, Throwable cause) implements Feature {
         @Override
         public boolean isOptional() {
             return true;
@@ -33,6 +34,18 @@ final class FeatureDiscovery {
         @Override
         public void configure(NodeContext node) {
             node.guard().disable(cause);
+            List<String> paths = tagsAndPaths.stream().filter(each -> each.startsWith("/")).toList();
+            node.router().addLazily(paths, () -> {
+                throw new IllegalStateException(cause);
+            });
+        }
+
+        @Override
+        public void install(ClusterContext cluster) {
+            for (String each : tagsAndPaths) {
+                if (!each.startsWith("/"))
+                    cluster.apis().addExtension(Integer.parseInt(each), request -> request.fail(cause));
+            }
         }
     }
 
@@ -40,10 +53,10 @@ final class FeatureDiscovery {
 
     /// @throws StartFailure if a feature that is not listed as optional cannot be loaded
     static List<Feature> on(ClassLoader loader) {
-        Map<String, String> optional = new HashMap<>();
+        Map<String, List<String>> optional = new HashMap<>();
         for (String line : lines(loader, OPTIONAL)) {
-            String[] columns = line.split(" ", 2);
-            optional.put(columns[0], columns[1]);
+            List<String> columns = List.of(line.split(" ", -1));
+            optional.put(columns.getFirst(), columns);
         }
         Set<String> classes = new TreeSet<>(lines(loader, SERVICES));
         classes.addAll(optional.keySet());
@@ -52,11 +65,11 @@ final class FeatureDiscovery {
             try {
                 found.add(loader.loadClass(type).asSubclass(Feature.class).getConstructor().newInstance());
             } catch (ReflectiveOperationException | RuntimeException | LinkageError failure) {
-                String name = optional.get(type);
-                if (name == null)
+                List<String> columns = optional.get(type);
+                if (columns == null)
                     throw new StartFailure(
                             "cannot load " + type + ": " + Causes.describe(failure) + "; reinstall Chronik", failure);
-                found.add(new Unloadable(name, failure));
+                found.add(new Unloadable(columns.get(1), columns.subList(2, columns.size()), failure));
             }
         }
         return found;
