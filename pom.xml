@@ -76,8 +76,11 @@
     <archunit.version>1.5.0</archunit.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- JVM flags for tests, which are over before the optimizing compiler has paid for itself. -->
-    <test.jvm.args>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1</test.jvm.args>
+    <!-- Most tests are over before the optimizing compiler (level 4) has paid for itself. -->
+    <test.compiler.level>1</test.compiler.level>
+    <test.jvm.args>-XX:+EnableDynamicAgentLoading -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=7 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.args>
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
+    <excludedGroups>nightly</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -266,6 +269,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -351,6 +355,17 @@
           <plugin><artifactId>maven-resources-plugin</artifactId><executions><execution><id>default-testResources</id><phase>none</phase></execution></executions></plugin>
           <plugin><artifactId>maven-surefire-plugin</artifactId><executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
           <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>test-jar</id><phase>none</phase></execution></executions></plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For ./check, which runs tests side by side on one build: nothing is compiled or copied again. -->
+    <profile>
+      <id>built</id>
+      <properties><enforcer.skip>true</enforcer.skip></properties>
+      <build>
+        <plugins>
+          <plugin><artifactId>maven-compiler-plugin</artifactId><configuration><skipMain>true</skipMain><skip>true</skip></configuration></plugin>
+          <plugin><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
         </plugins>
       </build>
     </profile>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records how Apache Kafka responds to clients that lack a permission: every version of every API, without each
-# permission in turn. Maven must have built the module before (`mvn verify` or ./check).
+# permission in turn.
 #
 #   integration-tests/authorization.sh record   writes src/test/resources/io/chronik/it/authorization/kafka.tsv,
 #                                               which AuthorizationTest compares a node's responses with
@@ -10,6 +10,7 @@ if [ "${1:-}" != record ]; then
   exit 2
 fi
 cd "$(dirname "${BASH_SOURCE[0]}")"
+../.ci/build.sh
 # shellcheck source=integration-tests/kafka.sh
 source ./kafka.sh
 

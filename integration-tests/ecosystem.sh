@@ -41,17 +41,10 @@ done
 
 JAVA_HOME=$(../chronik --java-home)
 export JAVA_HOME
-built=target/test.classpath
-if [ ! -f "$built" ] || [ -n "$(find .. -path ../.cache -prune -o -newer "$built" \( -name '*.java' -o -name pom.xml \) -print -quit)" ]; then
-  echo "ecosystem.sh: building"
-  started=$(mktemp)
-  (cd .. && mvn -B -ntp -q -P '!format' -DskipTests package -pl integration-tests -am)
-  touch -r "$started" "$built"
-  rm "$started"
-fi
+../.ci/build.sh
 # A program that can't be installed is an error, and so is a name without a test.
 export CI=true
 # shellcheck disable=SC2086
 exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Xmx2g --enable-native-access=ALL-UNNAMED \
-  --sun-misc-unsafe-memory-access=allow -Dit.all.tools=true ${IT_OPTS:-} -cp "target/test-classes:$(cat "$built")" \
+  --sun-misc-unsafe-memory-access=allow ${IT_OPTS:-} -cp "target/test-classes:$(cat target/test.classpath)" \
   org.junit.platform.console.ConsoleLauncher execute "${tests[@]}" --fail-if-no-tests --details=tree --disable-banner

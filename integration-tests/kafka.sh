@@ -17,7 +17,7 @@ fetch_kafka() {
   mkdir -p "$peer"
   if cmp -s ../bench/kafka/pom.xml "$peer/pom.xml" && [ -s "$peer/classpath" ]; then return; fi
   echo "fetching Apache Kafka from Maven Central ..." >&2
-  mvn -q -B -f ../bench/kafka/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+  JAVA_HOME=${java%/bin/java} "$(../chronik --maven)" -q -B -f ../bench/kafka/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
     -Dmdep.outputFile="$peer/classpath" >"$peer/install.log" 2>&1 || { cat "$peer/install.log" >&2; exit 1; }
   cp ../bench/kafka/pom.xml "$peer/"
 }

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # A manual test of the memory limits: creates one kind of object on a node with a 256 MB heap until it is rejected, then checks that
-# the node still serves, before and after kill -9. Prints the estimated heap beside the measured one. Maven must have built the module
-# before (`mvn verify` or ./check).
+# the node still serves, before and after kill -9. Prints the estimated heap beside the measured one.
 #
 #   integration-tests/limits.sh                   every flood on a node of its own, then all kinds together (minutes)
 #   integration-tests/limits.sh acls groups       these floods; their names are in Flood.java
@@ -17,6 +16,7 @@ case ${1:-} in
     exit 2
     ;;
 esac
+../.ci/build.sh
 java=$(../chronik --java-home)/bin/java
 # shellcheck disable=SC2086
 exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${IT_OPTS:-} \

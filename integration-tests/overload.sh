@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs three nodes under produce and consume load, beside busy processes that starve them. Run it manually, on an
-# otherwise idle machine with two cores. Maven must have built the project before (`mvn verify` or ./check).
+# otherwise idle machine with two cores.
 #
 #   integration-tests/overload.sh SECONDS [BUSY-PROCESSES]     the default is 40 busy processes
 #
@@ -12,10 +12,10 @@ if ! [[ ${1:-} =~ ^[0-9]+$ && ${2:-40} =~ ^[0-9]+$ ]]; then
   sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
   exit 2
 fi
-launchers=("$PWD"/../cli/target/chronik-*/chronik-*/bin/chronik)
-java=$("${launchers[0]}" --java-home)/bin/java
+../.ci/build.sh
+java=$(../chronik --java-home)/bin/java
 # shellcheck disable=SC2086
 exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
-  --sun-misc-unsafe-memory-access=allow "-Dit.chronik=${launchers[0]}" ${IT_OPTS:-} \
+  --sun-misc-unsafe-memory-access=allow "-Dit.chronik=$PWD/../packaging/target/program/usr/lib/chronik/bin/chronik" ${IT_OPTS:-} \
   -cp "${OVERLOAD_CLASSPATH:-target/test-classes:$(cat target/test.classpath)}" \
   io.chronik.it.cluster.OverloadCommand "$1" "${2:-40}"

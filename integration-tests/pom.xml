@@ -11,7 +11,7 @@
 
   <properties>
     <!-- Tests that start processes run through run.sh, each tag in a stage of its own. -->
-    <it.excludedGroups>node,crash,files,tools,fault,cluster,chaos,ecosystem</it.excludedGroups>
+    <it.excludedGroups>node,crash,files,tools,fault,cluster,chaos,ecosystem,nightly</it.excludedGroups>
   </properties>
 
   <dependencies>

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # A manual fuzz test: starts a node and sends it valid and nearly valid requests of every API and version that it serves.
-# Maven must have built the module before (`mvn verify` or ./check).
 #
 #   integration-tests/requests.sh run 10000000 [SEED]     sends that many; the node must respond to each, not leak, and restart
 #   integration-tests/requests.sh replay C:SEED...        replays the requests that a failure printed
@@ -20,6 +19,7 @@ case ${1:-} in
     exit 2
     ;;
 esac
+../.ci/build.sh
 # shellcheck source=integration-tests/kafka.sh
 source ./kafka.sh
 classpath=target/test-classes:$(cat target/test.classpath)

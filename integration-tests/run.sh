@@ -1,60 +1,59 @@
 #!/usr/bin/env bash
-# The integration tests of ./check: real processes, real clients, real faults. A stage is a tag of this module's JUnit
-# tests; Maven must have built the module before (`mvn verify`).
+# The integration tests: real processes, real clients, real faults. Nodes run from the packages' files, on their Java
+# runtime; this script builds those if they are out of date.
 #
-#   integration-tests/run.sh                     all stages
-#   integration-tests/run.sh --nightly           adds the long-running variants
-#   integration-tests/run.sh [--nightly] STAGE…  these stages only: node tools files fault crash cluster chaos
-#   integration-tests/run.sh [--nightly] CLASS…  these test classes only, such as ExactlyOnceTest
+#   integration-tests/run.sh                     all that ./check --full runs
+#   integration-tests/run.sh guarantees          those that docs/guarantees.md names; `rest` runs the others
+#   integration-tests/run.sh TAG…                node tools files fault crash cluster chaos, or ecosystem
+#   integration-tests/run.sh CLASS…              such as ExactlyOnceTest
+#   integration-tests/run.sh --nightly[=SCALE] … the long variants; the tag `nightly` selects tests that have no short one
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.seed=1 -Dit.keep=1". The last line is `N passed, N failed, N skipped`.
 set -uo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
-opts=() stages=() classes=()
+usual='node | tools | files | fault | crash | cluster | chaos'
+nightly=0 tags='' excluded='nightly | ecosystem' classes=() filters=()
+
+# Prints a pattern for each test that docs/guarantees.md names. A class whose tests depend on their order runs whole.
+guarantees() {
+  local test ordered
+  ordered=$(grep -rl @TestMethodOrder src/test/java)
+  grep -oE '[A-Za-z0-9]+Test\.[A-Za-z0-9]+' ../docs/guarantees.md | while read -r test; do
+    if [[ $ordered == *"/${test%.*}.java"* ]]; then echo "${test%.*}#.*"; else echo "${test/./#}"; fi
+  done | paste -sd '|' -
+}
+
 for arg in "$@"; do
   case $arg in
-    --nightly) opts+=(-Dit.nightly=true -Dit.crash.cycles=1000) ;;
-    node | tools | files | fault | crash | cluster | chaos) stages+=("$arg") ;;
+    --nightly) nightly=1 excluded=ecosystem ;;
+    --nightly=*) nightly=${arg#*=} excluded=ecosystem ;;
+    guarantees) filters=("--include-methodname=.*\.($(guarantees))") ;;
+    rest) filters=("--exclude-methodname=.*\.($(guarantees))") ;;
+    node | tools | files | fault | crash | cluster | chaos) tags+=" | $arg" ;;
+    ecosystem) tags+=" | $arg" excluded=nightly ;;
+    nightly) tags+=" | $arg" excluded=$usual ;;
     *Test) classes+=("$arg") ;;
     -h | --help)
       sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
       exit 0
       ;;
     *)
-      echo "run.sh: unknown stage $arg" >&2
+      echo "run.sh: unknown argument $arg" >&2
       exit 2
       ;;
   esac
 done
-[ ${#classes[@]} -gt 0 ] || classes=('.*Test')
-[ ${#stages[@]} -gt 0 ] || stages=(node tools files fault crash cluster chaos)
+if [ ${#classes[@]} -eq 0 ]; then
+  classes=('.*Test') tags=${tags# | }
+  filters+=("--include-tag=(${tags:-$usual}) & !($excluded)")
+elif [ "$nightly" = 0 ]; then
+  filters+=(--exclude-tag=nightly)
+fi
 
-java=$(../chronik --java-home)/bin/java || exit 1
-[ -f target/test.classpath ] || {
-  echo "run.sh: build first: mvn -q verify (or ./check)" >&2
-  exit 1
-}
+java=$(../chronik --java-home)/bin/java && ../.ci/build.sh || exit 1
 classpath=target/test-classes:$(cat target/test.classpath)
-
-# Nodes run from the distribution, with its AOT cache. Without the cache, a start takes three times the CPU time.
-for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/classes*.aot; do
-  [ ! -f "$archive" ] || opts+=("-Dit.archive=$archive" "-Dit.classpath=$(echo "${archive%/*}"/chronik-cli-*.jar)")
-done
-for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/commands*.aot; do
-  [ ! -f "$archive" ] || opts+=("-Dit.commands.archive=$archive")
-done
-for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/sentinel*.aot; do
-  [ ! -f "$archive" ] || opts+=("-Dit.sentinel.archive=$archive")
-done
 log=target/it.log reports=target/it-reports
-
-# Prints the number of tests with the outcome `$1`, from the JUnit console launcher's summary.
-count() {
-  local n
-  n=$(sed -n "s/^\[ *\([0-9]*\) tests $1 *\]$/\1/p" "$log" | tail -n 1)
-  echo "${n:-0}"
-}
 
 # Prints each failed test with at most `$1` lines of its cause.
 failures() {
@@ -85,22 +84,17 @@ rm -f "$reports"/*.xml
 TIMEFORMAT='%U %S'
 # shellcheck disable=SC2086
 { time "$java" -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmx3g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-  ${IT_OPTS:-} ${opts[@]+"${opts[@]}"} -cp "$classpath" org.junit.platform.console.ConsoleLauncher execute \
-  "${settings[@]/#/--config=}" "${stages[@]/#/--include-tag=}" --scan-classpath target/test-classes \
-  "${classes[@]/#/--include-classname=.*\\.}" --reports-dir "$reports" --details=testfeed --disable-banner --disable-ansi-colors \
-  >"$log" 2>&1; } 2>target/it-cpu
-ok=$?
-passed=$(count successful) failed=$(count failed) skipped=$(($(count skipped) + $(count aborted)))
-grep -E '^(crash|chaos|cluster|files|bench):' "$log" || true
-if [ "$ok" -ne 0 ] || [ "$passed" -eq 0 ]; then
-  [ "$failed" -gt 0 ] || failed=1
-  failures 60
-  echo "full output: integration-tests/$log" >&2
-fi
+  "-Dit.nightly=$nightly" ${IT_OPTS:-} -cp "$classpath" org.junit.platform.console.ConsoleLauncher execute \
+  "${settings[@]/#/--config=}" ${filters[@]+"${filters[@]}"} --scan-classpath target/test-classes --fail-if-no-tests \
+  "${classes[@]/#/--include-classname=.*\\.}" --reports-dir "$reports" --details=testfeed --disable-banner --disable-ansi-colors 2>&1 |
+  tee "$log" | grep -a --line-buffered -E '^(crash|chaos|cluster|files|bench|memory):|^JUnit Jupiter > .* :: (SUCCESSFUL|FAILED)$'; } 2>target/it-cpu
+result=$?
 
 echo
 slowest
 echo "$SECONDS s in all, $(awk '{ print int($1 + $2) }' target/it-cpu) s of CPU time with all nodes and clients"
-[ "$failed" -eq 0 ] || failures 3
-echo "$passed passed, $failed failed, $skipped skipped"
-[ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
+if [ "$result" -ne 0 ]; then
+  failures 30 | sed 's/^/[ERROR] /'
+  echo "full output: integration-tests/$log"
+fi
+awk -f ../.ci/reports.awk "$reports"/*.xml && exit "$result"

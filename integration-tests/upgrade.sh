@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Takes a secured three-node cluster of an earlier release to this build, back, and forward again under load, checks that
-# nothing is lost, and finalizes the upgrade. Maven must have built the project before (`mvn verify` or ./check).
+# nothing is lost, and finalizes the upgrade.
 #
 #   integration-tests/upgrade.sh [COMMIT]     the default is af6ff0d, which is release 0.1
 #
@@ -11,6 +11,7 @@ if ! commit=$(git rev-parse -q --verify "${1:-af6ff0d}^{commit}" 2>/dev/null); t
   echo "upgrade.sh: this clone has no commit ${1:-af6ff0d}; usage: integration-tests/upgrade.sh [COMMIT]" >&2
   exit 2
 fi
+../.ci/build.sh
 JAVA_HOME=$(../chronik --java-home)
 export JAVA_HOME CHRONIK_CLASS_ARCHIVE=off
 
@@ -21,7 +22,7 @@ if [ ! -d "$old" ]; then
   source=$(mktemp -d "$old.XXXXXX")
   trap 'rm -rf "$source"' EXIT
   git -C .. archive "$commit" | tar -x -C "$source"
-  MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl cli -am package
+  MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(../chronik --maven)" -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl cli -am package
   mv "$source"/cli/target/chronik-*/chronik-*/ "$old"
 fi
 

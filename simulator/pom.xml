@@ -12,12 +12,6 @@
   <properties>
     <!-- How many seeds ./check runs. One alone: ./check with the option simulate. -->
     <sim.seeds>1000</sim.seeds>
-    <skipTests>false</skipTests>
-    <!-- ./check runs these tests apart from the others. -->
-    <sim.skip>${skipTests}</sim.skip>
-    <!-- Each mutant loads all classes again, and the optimizing compiler would compile them in vain. It pays in a nightly run. -->
-    <sim.compiler.level>1</sim.compiler.level>
-    <test.jvm.args>-XX:+UseParallelGC -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=${sim.compiler.level}</test.jvm.args>
   </properties>
 
   <dependencies>
@@ -60,7 +54,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <skipTests>${sim.skip}</skipTests>
           <systemPropertyVariables>
             <sim.seeds>${sim.seeds}</sim.seeds>
             <!-- Thousands of clusters that fail all the time have much to say. -->

@@ -71,7 +71,7 @@ class StoreUrlTest {
                 "x".repeat(300));
         Random random = new Random(7);
         int accepted = 0;
-        for (int round = 0; round < 20_000 * Integer.getInteger("corruption.scale", 1); round++) {
+        for (int round = 0; round < 20_000 * Integer.getInteger("test.scale", 1); round++) {
             StringBuilder text = new StringBuilder(
                     List.of("s3://", "s3://bucket", "file://", "file:///", "").get(random.nextInt(5)));
             for (int count = random.nextInt(7); count > 0; count--)

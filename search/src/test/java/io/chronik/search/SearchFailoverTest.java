@@ -4,6 +4,7 @@ import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ class SearchFailoverTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "search.moves", matches = "true")
+    @Tag("nightly")
     void indexesOnDifferentNodesAreMergedAndMoveWithoutAGap(@TempDir Path directory) {
         try (SearchCluster cluster = new SearchCluster(directory, 3, "chronik.search.copies=1")) {
             // Given

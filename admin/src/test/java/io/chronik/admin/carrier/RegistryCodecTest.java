@@ -40,7 +40,7 @@ class RegistryCodecTest {
     @Test
     void aCorruptRequestIsReadOrRejected() {
         Random random = new Random(1);
-        for (int run = 0; run < 2_000 * Integer.getInteger("corruption.scale", 1); run++) {
+        for (int run = 0; run < 2_000 * Integer.getInteger("test.scale", 1); run++) {
             ByteBuffer bytes = encoded(out -> RegistryCodec.write(out, REQUEST));
             bytes.put(random.nextInt(bytes.limit()), (byte) random.nextInt());
 

@@ -94,7 +94,7 @@ class ExtensionTest {
         byte[] valid =
                 EXTENSION.request(SAMPLE).unknownTaggedFields().getFirst().data();
         Random random = new Random(1);
-        for (int round = 0; round < 3_000 * Integer.getInteger("corruption.scale", 1); round++) {
+        for (int round = 0; round < 3_000 * Integer.getInteger("test.scale", 1); round++) {
             // Given
             byte[] bytes = Arrays.copyOf(valid, round % 4 == 0 ? 1 + random.nextInt(valid.length) : valid.length);
             for (int i = 0; i <= round % 3; i++) {

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
-/// `-Dfilter.seeds=1000000` runs more cases.
+/// `-Dtest.scale=N` runs more cases.
 class FilterFuzzTest {
-    private static final int SEEDS = Integer.getInteger("filter.seeds", 3_000);
+    private static final int SEEDS = 3_000 * Integer.getInteger("test.scale", 1);
     private static final List<String> PIECES = List.of(
             " ", " ", " ", "\n", "(", "(", ")", ")", "OR", " or ", " AND ", "&&", "||", "\"", "“", "”", "'", "/", "\\",
             "key", "value", "value.", "header.", ".", ":", "=", "!", "<", ">", "a", "b", "1", "-", "$1", "*", "[0]",

@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.wire.RawKafka;
 import java.nio.file.Path;
@@ -25,30 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each of three nodes accepts metadata changes, and all show the same metadata.
-@Tag("cluster")
 @Order(4) // One of the longest.
-class ClusterMetadataTest {
+class ClusterMetadataTest extends ClusterTestBase {
     private static final int METADATA = 12;
-    private static final int CRASHES = Boolean.getBoolean("it.nightly") ? 50 : 10;
+    private static final int CRASHES = Soak.length(10, 50);
 
-    @TempDir
-    @SuppressWarnings("NullAway.Init")
-    private static Path directory;
-
-    @SuppressWarnings("NullAway.Init")
-    private ClusterProcess cluster;
-
-    @BeforeEach
-    void start() {
-        cluster = ClusterProcess.of(3, directory);
-        cluster.start();
-        cluster.awaitHealthy(3);
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
-        cluster.delete();
+    @Override
+    protected boolean isShared() {
+        return true;
     }
 
     /// The answer of each node that has it shows the topic at once: what a client is told is true where it was told.

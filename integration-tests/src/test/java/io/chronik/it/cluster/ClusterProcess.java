@@ -322,11 +322,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
 
     /// Or nobody may: some containers forbid it, and the node says so.
     private boolean isWatched(int id) {
-        boolean watched = MetadataDigests.page(this, id, "/metrics")
-                .body()
-                .lines()
-                .anyMatch(line -> line.startsWith("chronik_sentinel_watching 1"));
-        return watched || node(id).logLines().stream().anyMatch(line -> line.contains("lacks the permission to close"));
+        return node(id).hasLogged("is monitoring this node") || node(id).hasLogged("lacks the permission to close");
     }
 
     public List<Integer> active() {
@@ -366,12 +362,12 @@ public final class ClusterProcess implements Node, AutoCloseable {
         return troubles;
     }
 
-    /// Asks again every 20 ms for 30 s, whatever the cluster answers meanwhile.
+    /// Retries for 30 s, ignoring errors. It backs off, because each try takes CPU time from the nodes.
     public static org.awaitility.core.ConditionFactory await(String what) {
         return Awaitility.await(what)
                 .atMost(SOON)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval((tries, _) -> Duration.ofMillis(Math.min(20L * tries, 150)))
                 .ignoreExceptionsMatching(
                         e -> e instanceof KafkaException || e instanceof java.io.UncheckedIOException);
     }

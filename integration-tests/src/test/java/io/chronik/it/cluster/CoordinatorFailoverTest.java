@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Repeatedly kills a group's coordinator while offsets are being committed.
 class CoordinatorFailoverTest extends ClusterTestBase {
-    private static final int KILLS = Boolean.getBoolean("it.nightly") ? 20 : 5;
+    private static final int KILLS = Soak.length(5, 20);
     private static final String GROUP = "g";
     private static final long SAMPLE_NS = 5_000_000;
 

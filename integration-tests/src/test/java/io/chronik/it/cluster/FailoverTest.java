@@ -3,6 +3,7 @@ package io.chronik.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumingThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.AckClock;
 import io.chronik.it.cluster.network.ClusterNetwork;
 import io.chronik.it.cluster.network.NetnsNetwork;
@@ -33,7 +34,7 @@ class FailoverTest extends ClusterTestBase {
     /// What the project promises, without a margin: the session time-out and a second.
     private static final long SUSPENDED_LIMIT_MS = 3_000;
 
-    private static final int ROUNDS = Boolean.getBoolean("it.nightly") ? 20 : 3;
+    private static final int ROUNDS = Soak.length(3, 20);
 
     @Override
     protected boolean isShared() {

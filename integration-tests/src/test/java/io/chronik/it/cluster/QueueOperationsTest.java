@@ -3,6 +3,7 @@ package io.chronik.it.cluster;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.extension.ExtensionClient;
@@ -90,7 +91,7 @@ class QueueOperationsTest extends ClusterTestBase {
     /// Unit tests show the parts: `DueSinceTest`, `ShareGroupReaderTest` and `QueueStatusReaderTest`.
     @Test
     @Order(2)
-    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
+    @Tag("nightly")
     void theFiguresNeedNoConsumerNameWhoHoldsARecordAndSayWhenTheLeaderIsGone() {
         // Given a record of an hour ago, and a group that no consumer has joined
         String topic = cluster.createTopic("held", 1, 1);

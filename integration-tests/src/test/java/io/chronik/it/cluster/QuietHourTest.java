@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.node.Clients;
 import java.util.ArrayList;
@@ -25,9 +26,9 @@ class QuietHourTest extends ClusterTestBase {
     private static final int PARTITIONS = 6;
 
     /// What comes of a wrong timeout comes within seconds; what is rarer has the night.
-    private static final long SECONDS = Boolean.getBoolean("it.nightly") ? 3_600 : 30;
+    private static final long SECONDS = Soak.length(30, 3_600);
 
-    private static final long STEADY_SECONDS = Boolean.getBoolean("it.nightly") ? 600 : 20;
+    private static final long STEADY_SECONDS = Soak.length(20, 600);
 
     /// Retention keeps the disk from filling over an hour.
     private static final Map<String, String> BOUNDED =

@@ -2,6 +2,7 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.MetadataDigests;
 import io.chronik.it.cluster.network.NetnsNetwork;
@@ -40,12 +41,12 @@ import org.junit.jupiter.api.Test;
 ///
 /// Every other seed secures the cluster, with TLS on all connections and ACLs enforced.
 ///
-/// `-Dit.chaos.scale=N` (default 1, nightly 25) multiplies the number of faults, and `-Dit.seed=N` selects them. A
+/// The nightly run has 25 times as many faults, and `-Dit.seed=N` selects them. A
 /// failure prints the seed and keeps the directory.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class ChaosTest {
-    private static final int SCALE = Integer.getInteger("it.chaos.scale", Boolean.getBoolean("it.nightly") ? 25 : 1);
+    private static final int SCALE = Soak.length(1, 25);
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final boolean SECURED = SEED % 2 != 0;
     private static final int NODES = 3;

@@ -2,6 +2,7 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.crash.History.CommittedSample;
 import io.chronik.it.crash.History.Seen;
 import io.chronik.it.node.Clients;
@@ -30,12 +31,11 @@ import org.junit.jupiter.api.Test;
 /// its offset, committed offsets must not have moved back, and the node must accept new records. At the end, the
 /// whole history is checked before and after one last kill.
 ///
-/// `-Dit.crash.cycles=N` (default 200) sets the number of kills, and `-Dit.seed=N` the seed. A failure prints both
-/// and keeps the node's directory.
+/// `-Dit.seed=N` sets the seed. A failure prints it and keeps the node's directory.
 @Tag("crash")
 @Order(2) // One of the longest.
 class CrashTest {
-    private static final int CYCLES = Integer.getInteger("it.crash.cycles", 200);
+    private static final int CYCLES = Soak.length(12, 1_000);
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final int PARTITIONS = 4;
     private static final List<String> GROUPS = List.of("classic", "consumer");

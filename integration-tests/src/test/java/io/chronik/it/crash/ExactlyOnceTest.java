@@ -6,6 +6,7 @@ import static org.apache.kafka.clients.admin.TransactionState.EMPTY;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.crash.Nemesis.Kind;
@@ -34,17 +35,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// output must always match the input: nothing is lost, partly committed, duplicated, or visible after an abort. No
 /// partition waits for a transaction for longer than its timeout.
 ///
-/// The nightly run copies at least 1,000,000 records (`-Dit.records=N`), kills 20 coordinators in each state
-/// (`-Dit.hits=N`), and kills, pauses and partitions 20 nodes each (`-Dit.faults=N`). The short run kills two
+/// The nightly run copies at least 1,000,000 records, kills 20 coordinators in each state,
+/// and kills, pauses and partitions 20 nodes each. The short run kills two
 /// coordinators in any state. `-Dit.nodes=N` selects one cluster size, and `-Dit.seed=N` the seed. A failure prints
 /// the seed and keeps the directory.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class ExactlyOnceTest {
-    private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int RECORDS = Integer.getInteger("it.records", NIGHTLY ? 1_000_000 : 4_000);
-    private static final int HITS = Integer.getInteger("it.hits", NIGHTLY ? 20 : 0);
-    private static final int FAULTS = Integer.getInteger("it.faults", NIGHTLY ? 20 : 0);
+    private static final int RECORDS = Soak.length(4_000, 1_000_000);
+    private static final int HITS = Soak.length(0, 20);
+    private static final int FAULTS = Soak.length(0, 20);
     private static final int KILLS = 2;
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final int PARTITIONS = 4;
@@ -91,7 +91,7 @@ class ExactlyOnceTest {
     private void run(ClusterProcess cluster, int nodes) {
         String input = cluster.createTopic("input", PARTITIONS, nodes);
         String output = cluster.createTopic("output", PARTITIONS, nodes);
-        NumbersLoad numbers = new NumbersLoad(cluster, input, PARTITIONS, RECORDS / PARTITIONS, NIGHTLY ? 1_000 : 250);
+        NumbersLoad numbers = new NumbersLoad(cluster, input, PARTITIONS, RECORDS / PARTITIONS, Soak.NIGHTLY ? 1_000 : 250);
         CommittedReader reader = new CommittedReader(cluster, output, PARTITIONS);
         BlockedPartitions blocked = new BlockedPartitions(cluster, output, PARTITIONS, TIMEOUT_MS);
         List<Load> loads = new ArrayList<>(List.of(numbers, reader, blocked));

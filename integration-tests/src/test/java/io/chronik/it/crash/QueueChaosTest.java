@@ -2,6 +2,7 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -30,15 +31,14 @@ import org.junit.jupiter.api.Test;
 /// leaders and both kinds of coordinator are killed. No job is lost, delivered early or out of order, or delivered
 /// again after a confirmed accept.
 ///
-/// The nightly run has at least 1,000,000 jobs (`-Dit.records=N`), and kills each kind of victim 10 times
-/// (`-Dit.faults=N`). A single round kills only a leader and a consumer. The test prints how long delivery paused
+/// The nightly run has at least 1,000,000 jobs, and kills each kind of victim 10 times.
+/// A single round kills only a leader and a consumer. The test prints how long delivery paused
 /// after each kill of a leader.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class QueueChaosTest {
-    private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int JOBS = Integer.getInteger("it.records", NIGHTLY ? 1_000_000 : 5_000);
-    private static final int ROUNDS = Integer.getInteger("it.faults", NIGHTLY ? 10 : 1);
+    private static final int JOBS = Soak.length(5_000, 1_000_000);
+    private static final int ROUNDS = Soak.length(1, 10);
     private static final int JOBS_PER_SECOND = JOBS > 100_000 ? 5_000 : 500;
     private static final int NODES = 3;
     private static final int PARTITIONS = 4;

@@ -1,5 +1,6 @@
 package io.chronik.it.fault;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class FaultyDisk {
     }
 
     static FaultyDisk compile(Path directory, Path data) {
+        Prerequisites.program("cc");
         Path source = directory.resolve("faults.c");
         Path library = directory.resolve("faults.so");
         try (InputStream in = Objects.requireNonNull(FaultyDisk.class.getResourceAsStream("/faults.c"))) {

@@ -1,5 +1,6 @@
 package io.chronik.it.fault;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseabl
 
     /// Nothing that the kernel has in memory reaches the device any more.
     void cutPower() {
+        Prerequisites.program("python3");
         run("python3", "-c", POWER_CUT, root.toString(), image.toString()).expectSuccess();
     }
 

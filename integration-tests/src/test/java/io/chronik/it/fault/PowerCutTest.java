@@ -3,6 +3,7 @@ package io.chronik.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -34,10 +35,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Logs that are written late and with direct I/O survive kill -9, and simulated power loss on real file systems.
 /// So does every record that a consumer at their end has seen.
-/// `-Dit.cuts=N` (default 3) sets the number of power losses, and `-Dit.seed=N` the seed.
+/// `-Dit.seed=N` sets the seed.
 @Tag("fault")
 class PowerCutTest {
-    private static final int CUTS = Integer.getInteger("it.cuts", 3);
+    private static final int CUTS = Soak.length(3, 30);
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final int PARTITIONS = 2;
     private static final int MAX_RECORD_BYTES = 100_000;

@@ -2,6 +2,7 @@ package io.chronik.it.files;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,9 +22,6 @@ public final class OtherClients {
                     Path.of(System.getProperty("user.home"), ".cache", "chronik")
                             .toString()));
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Map<String, Command.Result> INSTALLED = new ConcurrentHashMap<>();
-
     private OtherClients() {}
 
     public static List<String> python(String program) {
@@ -41,17 +39,8 @@ public final class OtherClients {
         }
     }
 
-    /// Skips the test when what is in `folder` cannot be installed, as where its registry cannot be reached; with
-    /// CI=true that fails.
+    /// Skips the test if what is in `folder` cannot be installed.
     public static void install(String folder) {
-        Command.Result result = INSTALLED.computeIfAbsent(
-                folder,
-                _ -> Command.run(
-                        LIMIT,
-                        List.of(SCRIPTS.resolve(folder).resolve("install.sh").toString())));
-        if (result.exitCode() == 0) return;
-        String why = folder + " could not be installed:\n" + result.err();
-        if ("true".equals(System.getenv("CI"))) throw new AssertionError(why);
-        abort(why);
+        Prerequisites.install("the " + folder + " client", SCRIPTS.resolve(folder).resolve("install.sh").toString());
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.it.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -108,7 +109,7 @@ class RealFilesTest {
 
     /// The pure Python client takes half a minute for each: outside of the nightly run it reads one.
     private static boolean isDue(String reader, String writer) {
-        return !reader.equals("kafka-python") || writer.equals("java") || Boolean.getBoolean("it.nightly");
+        return !reader.equals("kafka-python") || writer.equals("java") || Soak.NIGHTLY;
     }
 
     private final List<String> written = new ArrayList<>();

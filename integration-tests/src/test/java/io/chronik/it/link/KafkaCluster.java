@@ -2,6 +2,7 @@ package io.chronik.it.link;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -30,7 +31,7 @@ final class KafkaCluster implements Node, AutoCloseable {
 
     /// Starts the brokers without waiting for them. Skips the test if Kafka cannot be installed, except in CI.
     KafkaCluster(int count, Path directory) throws IOException {
-        install();
+        Prerequisites.install("Apache Kafka", SCRIPT, "--install");
         Files.createDirectories(directory);
         ports = IntStream.range(0, count).mapToObj(_ -> Ports.free(2)).toList();
         for (int id = 1; id <= count; id++) {
@@ -44,14 +45,6 @@ final class KafkaCluster implements Node, AutoCloseable {
             brokers.add(new Service(directory.resolve("broker-" + id + ".log"), command).start());
         }
         admin = Clients.admin(this, "request.timeout.ms", 10_000, "default.api.timeout.ms", 25_000);
-    }
-
-    private static void install() {
-        Command.Result result = Command.run(Duration.ofMinutes(5), List.of(SCRIPT, "--install"));
-        if (result.exitCode() == 0) return;
-        String reason = "Kafka could not be installed:\n" + result.err();
-        if ("true".equals(System.getenv("CI"))) throw new AssertionError(reason);
-        abort(reason);
     }
 
     private List<String> settings(int id) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Program;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
@@ -49,11 +50,9 @@ public final class ManualPage implements AutoCloseable {
         this.workDirectory = Files.createDirectories(workDirectory).toAbsolutePath();
         commands = ShownCommand.parse(Files.readAllLines(page));
         String path = String.join(
-                File.pathSeparator, programs.toString(), launcher().getParent() + "", System.getenv("PATH"));
+                File.pathSeparator, programs.toString(), Program.launcher().getParent() + "", System.getenv("PATH"));
         environment.put("PATH", path);
-        environment.put("CHRONIK_JAVA_HOME", System.getProperty("java.home"));
-        // Otherwise `chronik start` would create the missing AOT caches in the background.
-        if (System.getProperty("it.archive") == null) environment.put("CHRONIK_CLASS_ARCHIVE", "off");
+        environment.put("CHRONIK_JAVA_HOME", Program.home().resolve("runtime").toString());
     }
 
     /// @param name relative to `docs/`, such as `operations/backup.md`
@@ -61,18 +60,6 @@ public final class ManualPage implements AutoCloseable {
     public static ManualPage of(String name, Path workDirectory) {
         try {
             return new ManualPage(Path.of("..", "docs", name), workDirectory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// `bin/chronik` of the distribution that Maven has built.
-    public static Path launcher() {
-        try (Stream<Path> files =
-                Files.find(Path.of("..", "cli", "target"), 4, (file, _) -> file.endsWith(Path.of("bin", "chronik")))) {
-            return files.findFirst()
-                    .orElseThrow(() -> new IllegalStateException("there is no distribution; run mvn verify"))
-                    .toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,11 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The command line that starts a node, and the line that the node prints when it is ready.
 ///
 /// System properties select the broker. `it.kafka` names a script, `SCRIPT PORT DIR [key=value…]`, that runs Apache
-/// Kafka in the foreground. `it.chronik` names a `bin/chronik`. Without either, `java` runs `it.classpath`, or this
-/// JVM's class path.
-///
-/// `it.archive` is the AOT cache for that class path, which reduces the start time to a third.
-/// `it.sentinel.archive` is the cache for the sentinel, and `it.commands.archive` for all other commands.
+/// Kafka in the foreground. `it.chronik` names a `bin/chronik`. Without either, the [Program] runs.
 record Launch(List<String> command, String readyText, boolean isChronik) {
 
     /// Small, quick to start, and dead at once when memory runs out.
@@ -45,7 +41,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
     static Launch of(Place place, Path directory, Map<String, String> settings, List<String> jvmArguments) {
         String kafka = System.getProperty("it.kafka");
         return kafka == null
-                ? chronik(chronikCommand("it.archive", jvmArguments), place, directory, settings)
+                ? chronik(chronikCommand("classes", jvmArguments), place, directory, settings)
                 : kafka(kafka, place.port, directory, settings);
     }
 
@@ -64,38 +60,23 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
     /// `chronik` up to and without its first argument, with the JVM flags that the launcher gives a command.
     static List<String> clientCommand() {
         return chronikCommand(
-                "it.commands.archive", List.of("--add-opens=java.management/java.lang.management=ALL-UNNAMED"));
+                "commands", List.of("--add-opens=java.management/java.lang.management=ALL-UNNAMED"));
     }
 
-    private static List<String> chronikCommand(String archiveProperty, List<String> jvmArguments) {
+    private static List<String> chronikCommand(String aotCache, List<String> jvmArguments) {
         String launcher = System.getProperty("it.chronik");
         if (launcher != null) {
             return List.of(launcher);
         }
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Program.java().toString());
         command.addAll(JVM);
-        @Nullable String archive = System.getProperty(archiveProperty);
-        if (archive != null) {
-            // Not a word when the JVM refuses it: what a node says is read.
-            command.addAll(List.of("-XX:AOTCache=" + archive, "-Xlog:cds*=off", "-Xlog:aot*=off"));
-        }
-        @Nullable String ofSentinel = System.getProperty("it.sentinel.archive");
-        if (ofSentinel != null) command.add("-Dchronik.sentinel.archive=" + ofSentinel);
+        // Tests read the output, so stay silent if the JVM rejects the cache.
+        command.addAll(List.of("-XX:AOTCache=" + Program.aotCache(aotCache), "-Xlog:cds*=off", "-Xlog:aot*=off"));
+        command.add("-Dchronik.sentinel.archive=" + Program.aotCache("sentinel"));
         command.addAll(jvmArguments);
-        command.addAll(List.of("-cp", productClassPath(), "io.chronik.cli.Chronik"));
+        command.addAll(List.of("-cp", Program.mainJar().toString(), "io.chronik.cli.Chronik"));
         return command;
-    }
-
-    /// The product without its tests, whose logging configuration must not reach it.
-    private static String productClassPath() {
-        @Nullable String given = System.getProperty("it.classpath");
-        if (given != null) {
-            return given;
-        }
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("test-classes") && !entry.contains("integration-tests"))
-                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static Launch kafka(String script, int port, Path directory, Map<String, String> settings) {

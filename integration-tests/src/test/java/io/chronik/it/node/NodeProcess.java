@@ -1,5 +1,8 @@
 package io.chronik.it.node;
 
+import java.util.concurrent.locks.LockSupport;
+import java.io.InputStream;
+import org.awaitility.Awaitility;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -37,7 +40,7 @@ public final class NodeProcess implements Node, AutoCloseable {
     private final List<String> jvmArguments = new ArrayList<>();
     private @Nullable Path launcher;
     private volatile @Nullable Process process;
-    private @Nullable Thread reader;
+    private volatile long logStartBytes;
 
     private NodeProcess(Path directory, int port) {
         this.directory = directory;
@@ -130,35 +133,34 @@ public final class NodeProcess implements Node, AutoCloseable {
             ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
             builder.directory(directory.toFile());
             builder.environment().putAll(environment);
+            // Not through a pipe: a line that the node has written before a response is then in the file.
+            builder.redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
+            logStartBytes = logFile().toFile().length();
             Process started = builder.start();
             process = started;
-            CompletableFuture<Boolean> ready = new CompletableFuture<>();
-            reader = Thread.ofPlatform()
-                    .name("node-output-" + started.pid())
-                    .daemon()
-                    .start(() -> copyOutput(started, launch.readyText(), ready));
-            return ready;
+            return CompletableFuture.supplyAsync(
+                    () -> awaitReady(started, launch.readyText()),
+                    Thread.ofPlatform().name("node-start-" + started.pid()).daemon()::start);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void copyOutput(Process started, String readyText, CompletableFuture<Boolean> ready) {
-        try (BufferedReader lines = started.inputReader(StandardCharsets.UTF_8);
-                BufferedWriter log =
-                        Files.newBufferedWriter(logFile(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                log.write(line);
-                log.newLine();
-                log.flush();
-                if (line.contains(readyText)) {
-                    ready.complete(true);
-                }
-            }
+    private boolean awaitReady(Process started, String readyText) {
+        while (started.isAlive()) {
+            if (hasLogged(readyText)) return true;
+            LockSupport.parkNanos(15_000_000);
+        }
+        return hasLogged(readyText);
+    }
+
+    /// Whether the node has printed `text` since its last start.
+    public boolean hasLogged(String text) {
+        try (InputStream log = Files.newInputStream(logFile())) {
+            log.skipNBytes(logStartBytes);
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8).contains(text);
         } catch (IOException e) {
-            // The pipe of a killed process may break in the middle of a line; what it said before is kept.
-        } finally {
-            ready.complete(false);
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -188,9 +190,6 @@ public final class NodeProcess implements Node, AutoCloseable {
         try {
             if (!running.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("the node still runs after " + limit + ":\n" + tail());
-            }
-            if (reader != null) {
-                reader.join(5_000);
             }
             return running.exitValue();
         } catch (InterruptedException e) {
@@ -289,11 +288,19 @@ public final class NodeProcess implements Node, AutoCloseable {
         return now;
     }
 
-    /// Ends it the hard way if it still runs; the data stays.
+    /// Kills it and its children if it still runs, so that its directory can be deleted.
     @Override
     public void close() {
-        if (isAlive()) {
-            kill();
-        }
+        if (!isAlive()) return;
+        List<ProcessHandle> children = running().children().toList();
+        kill();
+        children.forEach(ProcessHandle::destroyForcibly);
+        // A zombie counts as alive, but has no command.
+        Awaitility.await("the end of the node's children")
+                .atMost(STOP_TIMEOUT)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
     }
 }

@@ -118,7 +118,7 @@ class LostMajorityTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
+    @Tag("nightly")
     void aVoterAndAnObserverOfASecuredClusterAreRecoveredTogether() throws IOException {
         try (ClusterProcess secured = ClusterProcess.of(3, directory.resolve("secured"))) {
             // Given

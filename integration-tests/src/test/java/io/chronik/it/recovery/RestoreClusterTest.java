@@ -3,6 +3,7 @@ package io.chronik.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.network.LoopbackNetwork;
@@ -55,9 +56,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /// docs/operations/restore.md says. Prints what it measured. The store is a directory, and SeaweedFS in a nightly run.
 @Tag("cluster")
 class RestoreClusterTest {
-    private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int PARTITIONS = Integer.getInteger("it.restore.partitions", NIGHTLY ? 1_000 : 60);
-    private static final long INTERVAL_MS = Long.getLong("it.backup.interval.ms", NIGHTLY ? 30_000 : 12_000);
+    private static final int PARTITIONS = Soak.NIGHTLY ? 1_000 : 60;
+    private static final long INTERVAL_MS = Soak.NIGHTLY ? 30_000 : 12_000;
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PREFIX = "backup";
     private static final String GROUP = "billing";
@@ -67,7 +67,7 @@ class RestoreClusterTest {
     private record Acknowledged(String value, long timeMs) {}
 
     private final Path directory = TempDirs.create("chronik-it-restore");
-    private final Optional<SeaweedFs> bucket = NIGHTLY
+    private final Optional<SeaweedFs> bucket = Soak.NIGHTLY
             ? Optional.of(SeaweedFs.start(directory.resolve("store"), Ports.free(SeaweedFs.PORTS)))
             : Optional.empty();
     private final String url = bucket.isPresent() ? SeaweedFs.url(PREFIX) : "file://" + directory.resolve("store");
@@ -105,7 +105,7 @@ class RestoreClusterTest {
         // Given
         source.start();
         fill();
-        long destroyedMs = destroyUnderLoad(NIGHTLY);
+        long destroyedMs = destroyUnderLoad(Soak.NIGHTLY);
 
         // When
         long startedNs = System.nanoTime();
@@ -139,7 +139,7 @@ class RestoreClusterTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
+    @Tag("nightly")
     void theRestoreContinuesWhenItsControllerIsKilled() throws Exception {
         // Given
         source.start();

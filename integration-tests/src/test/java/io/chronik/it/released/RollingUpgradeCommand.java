@@ -2,6 +2,7 @@ package io.chronik.it.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Program;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.cli.Chronik;
@@ -40,7 +41,7 @@ public final class RollingUpgradeCommand {
     private static final String CONSUME_AS_QUEUE = "consume shop-input --share -g shop-queue -n 1";
 
     private final Path oldBuild;
-    private final Path newBuild = ManualPage.launcher();
+    private final Path newBuild = Program.launcher();
     private final Path directory = TempDirs.create("chronik-it-upgrade");
     private final Path security = directory.resolve("security");
     private final ClusterProcess cluster;

@@ -2,6 +2,7 @@ package io.chronik.it.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class RequestsTest {
 
     @Test
     void aNodeAnswersWhateverClientsSendAndOpensItsDataAfterwards() {
-        long seed = Boolean.getBoolean("it.nightly") ? System.nanoTime() : KNOWN_SEED;
+        long seed = Soak.NIGHTLY ? System.nanoTime() : KNOWN_SEED;
         try (FuzzedNode trial = new FuzzedNode()) {
             assertThat(trial.send(seed, REQUESTS, CONNECTIONS))
                     .as("seed %s", Long.toUnsignedString(seed, 16))

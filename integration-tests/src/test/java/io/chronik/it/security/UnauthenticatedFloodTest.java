@@ -2,6 +2,7 @@ package io.chronik.it.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -30,13 +31,12 @@ import org.junit.jupiter.api.Test;
 @Tag("node")
 @Order(1) // It mostly waits.
 class UnauthenticatedFloodTest {
-    private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int STRANGERS = NIGHTLY ? 13_000 : 2_400;
-    private static final int ROUNDS = NIGHTLY ? 5 : 1;
+    private static final int STRANGERS = Soak.NIGHTLY ? 13_000 : 2_400;
+    private static final int ROUNDS = Soak.length(1, 5);
     /// The short form runs beside other tests, which take what they want of the processors.
-    private static final double KEPT = NIGHTLY ? 0.8 : 0.25;
+    private static final double KEPT = Soak.NIGHTLY ? 0.8 : 0.25;
 
-    private static final Duration WINDOW = Duration.ofSeconds(NIGHTLY ? 10 : 4);
+    private static final Duration WINDOW = Duration.ofSeconds(Soak.NIGHTLY ? 10 : 4);
     private static final long MEMORY = 512L << 20;
     /// Ten seconds are what the node gives them; the rest is for a busy machine.
     private static final Duration LONGEST_STAY = Duration.ofSeconds(20);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Ports;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopyTest {
-    private static final int PARTITIONS = Boolean.getBoolean("it.nightly") ? 1_000 : 100;
+    private static final int PARTITIONS = Soak.NIGHTLY ? 1_000 : 100;
 
     private final Path directory = TempDirs.create("chronik-it-copy");
     private final int port = Ports.free(2);

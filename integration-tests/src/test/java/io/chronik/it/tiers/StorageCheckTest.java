@@ -73,7 +73,7 @@ class StorageCheckTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
+    @Tag("nightly")
     void credentialsComeFromTheEnvironmentAProfileOrTheContainer() throws IOException {
         Path profile = Files.writeString(
                 directory.resolve("profile"), "[default]\naws_access_key_id=profilekey\naws_secret_access_key=s\n");

@@ -3,6 +3,8 @@ package io.chronik.it.tiers;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Soak;
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
@@ -30,11 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tiered topics on real nodes and SeaweedFS, while both fail. `-Dit.nightly=true` repeats the kills with more data.
+/// Tiered topics on real nodes and SeaweedFS, while both fail. The nightly run repeats the kills with more data.
 @Tag("chaos")
 class TieredClusterTest {
-    private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
-    private static final int CYCLES = Integer.getInteger("it.tiers.cycles", NIGHTLY ? 8 : 1);
+    private static final int CYCLES = Soak.length(1, 8);
     private static final long SEGMENT_BYTES = 1 << 20;
     private static final Map<String, String> TIERED = Map.of(
             "remote.storage.enable", "true",
@@ -48,12 +49,13 @@ class TieredClusterTest {
 
     @BeforeAll
     static void startStore(@TempDir Path directory) {
+        Prerequisites.seaweedFs();
         store = SeaweedFs.start(directory, Ports.free(SeaweedFs.PORTS));
     }
 
     @AfterAll
     static void stopStore() {
-        store.close();
+        if (store != null) store.close();
     }
 
     @Test
@@ -122,7 +124,7 @@ class TieredClusterTest {
                 // When
                 Map<String, FaultyProxy.Action> faults = new LinkedHashMap<>();
                 faults.put("credentials have expired", FaultyProxy.EXPIRED_TOKEN);
-                if (NIGHTLY) {
+                if (Soak.NIGHTLY) {
                     faults.put("throttling", FaultyProxy.SLOW_DOWN);
                     faults.put("reported an error", FaultyProxy.ERROR_IN_200);
                     faults.put("before the response was complete", FaultyProxy.truncateAfter(0));

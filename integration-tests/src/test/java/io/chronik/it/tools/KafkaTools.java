@@ -2,6 +2,7 @@ package io.chronik.it.tools;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,14 +27,8 @@ final class KafkaTools {
 
     /// Ends the test as not run where there is no way to get the tools, except in CI.
     void install() throws IOException {
-        var result = Command.run(Duration.ofMinutes(5), List.of(INSTALL.toString()));
-        if (result.exitCode() == 0) {
-            classPath = Files.readString(Path.of(result.out().strip())).strip();
-        } else if ("true".equals(System.getenv("CI"))) {
-            throw new AssertionError("kafka-tools could not be installed: " + result.err());
-        } else {
-            abort("kafka-tools could not be installed: " + result.err());
-        }
+        Path file = Path.of(Prerequisites.install("Kafka's tools", INSTALL.toString()));
+        classPath = Files.readString(file).strip();
     }
 
     Command.Result run(String input, String mainClass, String... arguments) {

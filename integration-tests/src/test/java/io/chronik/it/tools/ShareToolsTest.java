@@ -49,10 +49,6 @@ class ShareToolsTest {
         TempDirs.delete(directory);
     }
 
-    static boolean runsAllTools() {
-        return Boolean.getBoolean("it.nightly") || Boolean.getBoolean("it.all.tools");
-    }
-
     @Test
     void theConsoleConsumerAcceptsRecordsAndTheGroupShowsItsLag() {
         // Given
@@ -70,7 +66,7 @@ class ShareToolsTest {
     }
 
     @Test
-    @EnabledIf("runsAllTools")
+    @Tag("ecosystem")
     void aGroupIsListedDescribedResetAndDeleted() {
         startAtEarliest("workers");
         produce("jobs", "a", "b", "c");
@@ -121,7 +117,7 @@ class ShareToolsTest {
     }
 
     @Test
-    @EnabledIf("runsAllTools")
+    @Tag("ecosystem")
     void aSubscriptionIsChangedWithKafkaConfigsListedAndDeleted() {
         String configs = "org.apache.kafka.tools.ConfigCommand";
         tool(configs, "--alter", "--client-metrics", "all", "--add-config", "metrics=*,interval.ms=1000");
@@ -134,7 +130,7 @@ class ShareToolsTest {
     }
 
     @Test
-    @EnabledIf("runsAllTools")
+    @Tag("ecosystem")
     void shareAndStreamsGroupsAreFinalizedFeatures() {
         assertThat(tool("org.apache.kafka.tools.FeatureCommand", "describe"))
                 .containsPattern("share.version\\s.*FinalizedVersionLevel: 2")

@@ -227,7 +227,7 @@ class MirroredBatchesTest {
     /// An exception on a lane would stop the node, and a batch that recovery cannot parse would keep it down.
     @Test
     void corruptedResponsesNeverThrow() {
-        for (int seed = 0; seed < 300 * Integer.getInteger("corruption.scale", 1); seed++) {
+        for (int seed = 0; seed < 300 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             ScriptedSource corrupt = new ScriptedSource();
             OneMirror mirror = new OneMirror(corrupt, LogSettings.defaults());

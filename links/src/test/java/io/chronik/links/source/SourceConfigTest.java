@@ -21,7 +21,7 @@ class SourceConfigTest {
     private static final String SECRET = "S3cr3tValue";
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String ENTRY = PLAIN + " required username=\"alice\" password=\"" + SECRET + "\";";
-    private static final int ROUNDS = 2_000 * Integer.getInteger("corruption.scale", 1);
+    private static final int ROUNDS = 2_000 * Integer.getInteger("test.scale", 1);
 
     @ParameterizedTest
     @CsvSource(

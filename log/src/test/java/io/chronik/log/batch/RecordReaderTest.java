@@ -74,7 +74,7 @@ class RecordReaderTest {
         Header[] headers = {header("wanted", "value"), header("other", "value")};
         SimpleRecord record = new SimpleRecord(1, bytes("key"), bytes("value"), headers);
         int unreadable = 0;
-        for (int i = 0; i < 200 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 200 * Integer.getInteger("test.scale", 1); i++) {
             ByteBuffer batch = batch(type, record, record);
             int at = batch.position() + random.nextInt(BatchHeader.SIZE, batch.remaining());
             batch.put(at, (byte) random.nextInt());

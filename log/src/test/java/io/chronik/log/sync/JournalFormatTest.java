@@ -20,11 +20,11 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The two formats of the commit journal. `-Dcorruption.scale=N` fuzzes N times as long.
+/// The two formats of the commit journal. `-Dtest.scale=N` fuzzes N times as long.
 class JournalFormatTest {
     private static final Path DATA = Path.of("/data");
     private static final Path JOURNAL = DATA.resolve(CommitJournal.FILE);
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
 
     /// A record as earlier releases wrote it, without its padding: "hello" at position 3 of the test's first segment.
     private static final String OF_PAGES =

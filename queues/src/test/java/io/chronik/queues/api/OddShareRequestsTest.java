@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// An exception on a lane stops the node, so no value in a request may cause one.
 class OddShareRequestsTest extends OnQueueNode {
-    private static final int REQUESTS = 1_000 * Integer.getInteger("corruption.scale", 1);
+    private static final int REQUESTS = 1_000 * Integer.getInteger("test.scale", 1);
 
     private final Random random = new Random(1);
 

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Random consumers, failed and late writes, failovers, retention, compaction and changes of settings, checked against
-/// [RecordModel]. `-Dqueues.scale=N` runs N times as many seeds.
+/// [RecordModel]. `-Dtest.scale=N` runs N times as many seeds.
 class SharePartitionModelTest {
-    private static final int SEEDS = 300 * Integer.getInteger("queues.scale", 1);
+    private static final int SEEDS = 300 * Integer.getInteger("test.scale", 1);
     private static final int STEPS = 250;
     private static final List<String> MEMBERS = List.of("a", "b", "c");
     private static final List<Byte> TYPES = List.of(ACCEPT, ACCEPT, ACCEPT, RELEASE, RELEASE, REJECT, RENEW, GAP);

@@ -18,9 +18,9 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
-/// The ledger's records, and the headers of dead letters. `-Dcorruption.scale` makes the fuzzing longer.
+/// The ledger's records, and the headers of dead letters. `-Dtest.scale` makes the fuzzing longer.
 class StoredFormatsTest {
-    private static final int ROUNDS = 2_000 * Integer.getInteger("corruption.scale", 1);
+    private static final int ROUNDS = 2_000 * Integer.getInteger("test.scale", 1);
 
     private final Random random = new Random(1);
 

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Sends random requests, and checks what must hold after any sequence of them. `-Dregistry.seeds=N` runs more seeds.
+/// Sends random requests, and checks what must hold after any sequence of them. `-Dtest.scale=N` runs more seeds.
 class RegistryModelTest {
     private static final int STEPS = 300;
     private static final List<String> SUBJECTS = List.of("a", "b", "c", ":.test:a", ":.test:b");
@@ -43,7 +43,7 @@ class RegistryModelTest {
     private final Map<SchemaId, String> issued = new HashMap<>();
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("registry.seeds", 10));
+        return IntStream.range(0, 10 * Integer.getInteger("test.scale", 1));
     }
 
     @ParameterizedTest

@@ -76,7 +76,7 @@ class ChangeCodecTest {
     void aCorruptRecordFailsOnlyAsUnreadable() {
         Random random = new Random(1);
         int unreadable = 0;
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             LogRecord record = ChangeCodec.encode(SAMPLES.get(random.nextInt(SAMPLES.size())));
             byte[] value = record.value();
             byte[] bytes = value != null && random.nextBoolean() ? value : record.key();

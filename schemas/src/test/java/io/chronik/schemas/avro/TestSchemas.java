@@ -13,8 +13,8 @@ import java.util.List;
 
 /// Schemas for tests, written with single quotes.
 final class TestSchemas {
-    /// Multiplies the rounds of the property tests, for example `-Dcorruption.scale=100`.
-    static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    /// Multiplies the rounds of the property tests, for example `-Dtest.scale=100`.
+    static final int SCALE = Integer.getInteger("test.scale", 1);
 
     private TestSchemas() {}
 

@@ -16,9 +16,9 @@ import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.ParsedSchema;
 import org.junit.jupiter.api.Test;
 
-/// `-Dcorruption.scale=100` runs a hundred times as many seeds.
+/// `-Dtest.scale=100` runs a hundred times as many seeds.
 class JsonCompatibilityPropertyTest {
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
 
     /// The exceptions are exactly the changes that are accepted with a warning: a newly required property that has a
     /// default, and branches of `oneOf` that may overlap.

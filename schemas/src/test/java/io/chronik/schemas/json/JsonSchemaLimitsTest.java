@@ -123,7 +123,7 @@ class JsonSchemaLimitsTest {
         assertThat(verdict(parse("{}"), "[" + "0,".repeat(500_000) + "0]")).contains("more than 500000 values");
     }
 
-    /// `-Dcorruption.scale=100` runs a hundred times as many.
+    /// `-Dtest.scale=100` runs a hundred times as many.
     @Test
     void aCorruptedSchemaIsRejectedOrUsable() throws Exception {
         String[] pieces = {
@@ -135,7 +135,7 @@ class JsonSchemaLimitsTest {
         ParsedSchema intact = parse(original);
         var random = new Random(1);
         int usable = 0;
-        for (int i = 0; i < 1_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 1_000 * Integer.getInteger("test.scale", 1); i++) {
             int at = random.nextInt(original.length());
             String text = new StringBuilder(original)
                     .replace(at, at + random.nextInt(3), pieces[random.nextInt(pieces.length)])

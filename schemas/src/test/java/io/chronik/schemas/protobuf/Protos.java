@@ -22,9 +22,9 @@ final class Protos {
 
     private Protos() {}
 
-    /// How many cases a test tries: `few`, multiplied by `-Dcorruption.scale` for a longer run by hand.
+    /// How many cases a test tries: `few`, multiplied by `-Dtest.scale` for a longer run by hand.
     static int cases(int few) {
-        return few * Integer.getInteger("corruption.scale", 1);
+        return few * Integer.getInteger("test.scale", 1);
     }
 
     static SchemaSource source(String text, Dependency... dependencies) {

@@ -92,7 +92,7 @@ class WireFormatTest {
     @Test
     void randomBytesAreRejectedOrArePathsThatCanBeWrittenAgain() throws Exception {
         Random random = new Random(1);
-        for (int i = 0; i < 20_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 20_000 * Integer.getInteger("test.scale", 1); i++) {
             byte[] bytes = new byte[random.nextInt(12)];
             for (int at = 0; at < bytes.length; at++) {
                 bytes[at] = (byte) (random.nextBoolean() ? random.nextInt() : 2 * random.nextInt(3));

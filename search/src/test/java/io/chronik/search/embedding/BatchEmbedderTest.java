@@ -111,7 +111,7 @@ class BatchEmbedderTest {
                         .getBytes(UTF_8);
         byte[] noise = "{}[],:\"019-n ".getBytes(UTF_8);
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             byte[] corrupt = Arrays.copyOf(valid, valid.length - (i % 4 == 0 ? random.nextInt(valid.length) : 0));
             corrupt[random.nextInt(corrupt.length)] = noise[random.nextInt(noise.length)];
             try {

@@ -46,7 +46,7 @@ class UrlParametersTest {
                 "99999999999",
                 "é");
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             String query = random.ints(random.nextInt(7), 0, tokens.size())
                     .mapToObj(tokens::get)
                     .collect(Collectors.joining());

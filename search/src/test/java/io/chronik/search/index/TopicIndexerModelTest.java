@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TopicIndexerModelTest {
-    private static final int SEEDS = 6 * Integer.getInteger("search.scale", 1);
+    private static final int SEEDS = 6 * Integer.getInteger("test.scale", 1);
 
     @TempDir
     Path directory;

@@ -10,7 +10,7 @@ class TopicSelectorTest {
     @Test
     void patternsMatchLikeRegularExpressions() {
         Random random = new Random(1);
-        for (int i = 0; i < 5_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 5_000 * Integer.getInteger("test.scale", 1); i++) {
             String pattern = text(random, "ab.*");
             String name = text(random, "ab.");
             assertThat(TopicSelector.matches(pattern, name))

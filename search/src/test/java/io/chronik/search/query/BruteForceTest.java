@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// Compares random sorts and aggregations with a plain computation over the same records.
 class BruteForceTest {
-    private static final int RUNS = 16 * Integer.getInteger("corruption.scale", 1);
+    private static final int RUNS = 16 * Integer.getInteger("test.scale", 1);
     private static final RandomOrders DATA = new RandomOrders(new Random(7), 11_000);
     private static final List<String> NUMBERS = List.of("amount", "sizes", "seq", "dice");
     private static final List<String> FIELDS = List.of("city", "user", "tags", "amount", "sizes", "seq", "_timestamp");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// Any request gets a result or a client error.
 class RequestFuzzTest {
-    private static final int RUNS = 400 * Integer.getInteger("corruption.scale", 1);
+    private static final int RUNS = 400 * Integer.getInteger("test.scale", 1);
     private static final IndexedTopics TOPICS = QueriesTest.orders();
 
     private static final List<JsonNode> REQUESTS =

@@ -27,7 +27,7 @@ class DiskReportFieldTest {
     void aDamagedFieldNeverFailsTheHeartbeat() {
         RawTaggedField whole = DiskReportField.of(REPORT);
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             byte[] bytes = Arrays.copyOf(whole.data(), 1 + random.nextInt(whole.size() - 1));
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
 

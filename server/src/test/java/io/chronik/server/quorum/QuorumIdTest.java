@@ -29,7 +29,7 @@ class QuorumIdTest {
     void anyTextIsParsedToAnIdWithThatText() {
         Random random = new Random(1);
         String alphabet = "09Az-_+ é";
-        for (int i = 0; i < 5_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 5_000 * Integer.getInteger("test.scale", 1); i++) {
             StringBuilder text = new StringBuilder(RECOVERED.toString());
             for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
                 int at = random.nextInt(text.length());

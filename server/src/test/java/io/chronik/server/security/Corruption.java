@@ -5,11 +5,11 @@ import java.util.Random;
 
 /// Corrupts messages and files at random, for tests of parsers.
 public final class Corruption {
-    private static final long SCALE = Long.getLong("corruption.scale", 1);
+    private static final long SCALE = Long.getLong("test.scale", 1);
 
     private Corruption() {}
 
-    /// How many cases a test tries: `few`, multiplied by `-Dcorruption.scale` for a longer run by hand.
+    /// How many cases a test tries: `few`, multiplied by `-Dtest.scale` for a longer run by hand.
     public static long count(int few) {
         return few * SCALE;
     }

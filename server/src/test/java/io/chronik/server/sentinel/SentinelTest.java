@@ -172,7 +172,7 @@ class SentinelTest {
     }
 
     private void signal(String name) throws IOException, InterruptedException {
-        List<String> kill = List.of("kill", "-" + name, Long.toString(process.pid()));
+        List<String> kill = List.of("sh", "-c", "kill -" + name + " " + process.pid());
         assertThat(new ProcessBuilder(kill).start().waitFor()).isZero();
     }
 }

@@ -30,15 +30,22 @@ import javax.tools.ToolProvider;
 /// The simulation with one [Mutant] applied. The changed source is compiled in memory, and all of Chronik's classes
 /// are reloaded with it, so production code needs no switch for mutants.
 final class MutantCode extends ClassLoader {
-    private final Map<String, byte[]> compiled;
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+    /// Shared, because opening the jars takes longer than compiling a class.
+    private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
 
-    private MutantCode(Map<String, byte[]> compiled) {
+    private final Mutant mutant;
+    private final Map<String, byte[]> compiled;
+    private int runs;
+
+    private MutantCode(Mutant mutant) {
         super(MutantCode.class.getClassLoader());
-        this.compiled = compiled;
+        this.mutant = mutant;
+        this.compiled = compile(mutant);
     }
 
     static MutantCode of(Mutant mutant) {
-        return new MutantCode(compile(mutant));
+        return new MutantCode(mutant);
     }
 
     /// What the seed finds, if anything.
@@ -77,6 +84,7 @@ final class MutantCode extends ClassLoader {
     }
 
     Optional<String> run(String simulation, long seed) {
+        runs++;
         try {
             Method run = loadClass(simulation).getDeclaredMethod("run", long.class);
             run.setAccessible(true);
@@ -85,6 +93,8 @@ final class MutantCode extends ClassLoader {
         } catch (InvocationTargetException e) {
             for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause())
                 if (cause instanceof LinkageError broken) throw broken; // Found nothing: it could not run.
+            // Listing this seed with the mutant saves the other runs.
+            if (runs > 1) System.out.println("mutant \"" + mutant + "\": found by seed " + seed + " in run " + runs);
             return Optional.of(String.valueOf(e.getCause()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
@@ -112,14 +122,13 @@ final class MutantCode extends ClassLoader {
         }
     }
 
-    private static Map<String, byte[]> compile(Mutant mutant) {
+    private static synchronized Map<String, byte[]> compile(Mutant mutant) {
         String source = MutantSources.patched(mutant);
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
-        InMemory output = new InMemory(compiler.getStandardFileManager(null, null, null));
+        InMemory output = new InMemory(FILES);
         List<String> options =
                 List.of("-proc:none", "-implicit:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
-        boolean done = compiler.getTask(
+        boolean done = COMPILER.getTask(
                         messages, output, null, options, null, List.of(new Source(mutant.type() + ".java", source)))
                 .call();
         if (!done) throw new IllegalStateException(mutant.name() + " does not compile: " + messages);

@@ -44,7 +44,7 @@ final class Mutants {
                         "a grown in-sync set does not count until it is committed",
                         "ReplicaProgress",
                         "for (IsrProposal proposal : open) reached =",
-                        "for (IsrProposal proposal : List.<IsrProposal>of()) reached ="),
+                        "for (IsrProposal proposal : List.<IsrProposal>of()) reached =", 4L),
                 mutant(
                         "the leader counts what it has not synced",
                         "Leading",
@@ -60,12 +60,12 @@ final class Mutants {
                         "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= highWatermark;",
-                        List.of(90L)),
+                        List.of(100L)),
                 mutant("the first fetch does not wait for a sync", "Following", """
                     void begin() {
                             syncThenFetch();""", """
                     void begin() {
-                            fetch(replica.log.view());""", 43L, 61L),
+                            fetch(replica.log.view());""", 6L),
                 mutant("no fetch waits for a sync", "Following", "if (replica.syncIfNeeded()) return;", ""),
                 mutant(
                         "a late answer is taken",
@@ -88,8 +88,7 @@ final class Mutants {
                         Leading anew = new Leading(replica, newMinInSyncReplicas, maxLagMs);
                         replica.become(anew);
                         anew.advanceSelf();
-                    }""",
-                        50L),
+                    }""", 174L),
                 mutant(
                         "a new leader says at once where the log ends",
                         "Leading",
@@ -121,13 +120,13 @@ final class Mutants {
                         "ProducerStates",
                         "log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));",
                         "",
-                        List.of(20L)),
+                        List.of(8L)),
                 new Mutant(
                         "a cut forgets what was synced of the log",
                         "SyncProgress",
                         "endOffset = Math.min(endOffset, newEndOffset);",
                         "",
-                        List.of()),
+                        List.of(4L)),
                 mutant(
                         "a new process stands where the one before stood",
                         "NodeLifecycle",
@@ -135,13 +134,12 @@ final class Mutants {
                         "withElections(new Command.AddNode(new NodeImage(node.id(), epoch, node.directoryId(),"
                                 + " node.incarnationId(), node.endpoints(), node.rack(), NodeImage.State.ACTIVE,"
                                 + " node.draining(), node.reportedIndex(), node.metadataVersions())),"
-                                + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())"),
+                                + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())", 9L),
                 mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
                         "if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
-                        "",
-                        126L),
+                        "", 150L),
                 mutant(
                         "an earlier registration joins",
                         "AlterPartitions",
@@ -153,7 +151,7 @@ final class Mutants {
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
-                        "if (mayLead(replica)) return replica;"),
+                        "if (mayLead(replica)) return replica;", 12L),
                 new Mutant(
                         "a snapshot forgets settings",
                         "ImageSnapshot",
@@ -169,7 +167,7 @@ final class Mutants {
                         "a node follows the metadata from before its registration",
                         "PartitionRegistry",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
-                        "return true;"),
+                        "return true;", 9L),
                 mutant(
                         "replicas that are open miss their new roles",
                         "PartitionRegistry",
@@ -179,10 +177,7 @@ final class Mutants {
                         "a coordinator serves before its high watermark tells what is committed",
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
-                        "",
-                        100L,
-                        103L,
-                        364L),
+                        "", 73L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",

@@ -48,7 +48,7 @@ class MutantsTest {
     void isFoundByCrashes(Mutant mutant) {
         MutantCode code = MutantCode.of(mutant);
 
-        assertThat(LongStream.range(0, CRASH_SEEDS)
+        assertThat(LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, CRASH_SEEDS))
                         .anyMatch(seed -> code.runCrashes(seed).isPresent()))
                 .isTrue();
     }

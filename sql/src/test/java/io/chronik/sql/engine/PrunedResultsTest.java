@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The unpruned results come from plain DuckDB tables with the same records.
 class PrunedResultsTest {
-    private static final int SEEDS = 6 * Integer.getInteger("corruption.scale", 1);
+    private static final int SEEDS = 6 * Integer.getInteger("test.scale", 1);
     private static final int QUERIES_PER_SEED = 12;
     private static final int RECORDS = 60;
 

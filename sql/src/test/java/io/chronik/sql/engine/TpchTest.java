@@ -3,6 +3,7 @@ package io.chronik.sql.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import org.junit.jupiter.api.Tag;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.sql.SqlClient;
 import io.chronik.admin.sql.SqlColumn;
@@ -49,14 +50,14 @@ class TpchTest {
         assertThat(compare(files, engine::run)).as("queries with rows").isGreaterThanOrEqualTo(18);
     }
 
-    /// Run it with `-Dtpch.nodes=1` or `3`. Each partition has one replica, so three nodes must read from each other.
+    /// Each partition has one replica, so three nodes must read from each other.
     @Test
-    @EnabledIfSystemProperty(named = "tpch.nodes", matches = "1|3")
+    @Tag("nightly")
     @Timeout(900)
     void resultsOfRealNodesEqualThoseOverFiles() throws Exception {
         Map<String, Path> files = write(0.1);
         try (var cluster = new TestCluster(
-                        Files.createDirectory(directory.resolve("nodes")), Integer.getInteger("tpch.nodes"));
+                        Files.createDirectory(directory.resolve("nodes")), Integer.getInteger("test.nodes", 3));
                 var producer = cluster.producer(Map.of("batch.size", 256 << 10, "linger.ms", 20));
                 var client = new SqlClient(cluster.properties())) {
             for (var file : files.entrySet()) {

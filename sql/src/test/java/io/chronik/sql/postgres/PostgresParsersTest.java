@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class PostgresParsersTest {
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
     private static final List<String> STATEMENTS = List.of(
             "SET LOCAL TIME ZONE -5; SET a . b TO 'x' , y; SHOW TRANSACTION ISOLATION LEVEL; ROLLBACK TO SAVEPOINT a",
             "DECLARE c BINARY NO SCROLL CURSOR WITH HOLD FOR SELECT $1; FETCH FORWARD 10 FROM c; CLOSE ALL; COMMIT AND NO CHAIN",

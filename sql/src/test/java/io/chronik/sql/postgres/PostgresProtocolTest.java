@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
 class PostgresProtocolTest {
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
     private static final int SSL_REQUEST = 1234 << 16 | 5679;
 
     @TempDir

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatementTextTest {
-    private static final int RUNS = 2_000 * Integer.getInteger("corruption.scale", 1);
+    private static final int RUNS = 2_000 * Integer.getInteger("test.scale", 1);
     private static final List<String> FRAGMENTS = List.of(
             "'",
             "\"",

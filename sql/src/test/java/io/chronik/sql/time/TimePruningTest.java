@@ -22,7 +22,7 @@ class TimePruningTest {
     @Test
     void noWantedRecordIsSkippedWithLateRecordsGapsAndTruncations() {
         long skipped = 0;
-        for (int seed = 0; seed < 300 * Integer.getInteger("corruption.scale", 1); seed++) {
+        for (int seed = 0; seed < 300 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             timestamps.clear();
             order = TimeOrder.UNKNOWN;

@@ -201,7 +201,7 @@ class CollectorTest {
 
     @Test
     void nothingInUseOrInFlightIsDeletedAndAllElseIs() {
-        for (int seed = 0; seed < 60 * Integer.getInteger("collect.scale", 1); seed++) new History(seed).run();
+        for (int seed = 0; seed < 60 * Integer.getInteger("test.scale", 1); seed++) new History(seed).run();
     }
 
     private TestCopy append(TestCopy copy, int segments) {

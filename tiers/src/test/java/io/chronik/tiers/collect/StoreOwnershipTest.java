@@ -208,7 +208,7 @@ class StoreOwnershipTest {
     /// Requests are lost before and after their effect, and arrive minutes late, while controllers change.
     @Test
     void faultsNeverLockOutALoneClusterOrLetTwoCopiesSweepTheSameGeneration() {
-        for (int seed = 0; seed < 100 * Integer.getInteger("collect.scale", 1); seed++) {
+        for (int seed = 0; seed < 100 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             VirtualTime clock = new VirtualTime();
             MemoryStore shared = new MemoryStore();

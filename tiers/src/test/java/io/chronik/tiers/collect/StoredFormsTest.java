@@ -56,7 +56,7 @@ class StoredFormsTest {
     @Test
     void changedMarkerNeverAllowsAClusterWithoutAClaimToWrite() {
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             char[] key =
                     MARKER.substring(0, 1 + random.nextInt(MARKER.length())).toCharArray();
             key[random.nextInt(key.length)] = (char) random.nextInt(128);

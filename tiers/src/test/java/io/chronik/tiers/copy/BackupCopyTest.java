@@ -351,7 +351,7 @@ class BackupCopyTest extends CopyingNode {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 4L * Integer.getInteger("corruption.scale", 1));
+        return LongStream.range(0, 4L * Integer.getInteger("test.scale", 1));
     }
 
     @ParameterizedTest

@@ -259,7 +259,7 @@ class StartOffsetTest extends CopyingNode {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 8L * Integer.getInteger("corruption.scale", 1));
+        return LongStream.range(0, 8L * Integer.getInteger("test.scale", 1));
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `-Dcorruption.scale=N` fuzzes N times as long, and `-Dgolden.rewrite=true` writes the samples.
+/// `-Dtest.scale=N` fuzzes N times as long, and `-Dgolden.rewrite=true` writes the samples.
 class ObjectCodecsTest {
     private static final ObjectAddress ADDRESS = Samples.address(Samples.HERE, 1, ObjectKey.Kind.MANIFEST);
 

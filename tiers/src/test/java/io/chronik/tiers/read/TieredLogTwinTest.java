@@ -18,10 +18,10 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A tiered log answers as a log that has kept everything. `-Dtwin.seeds` runs more seeds.
+/// A tiered log answers as a log that has kept everything. `-Dtest.scale=N` runs more seeds.
 class TieredLogTwinTest {
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("twin.seeds", 30));
+        return LongStream.range(0, 30 * Long.getLong("test.scale", 1));
     }
 
     @ParameterizedTest

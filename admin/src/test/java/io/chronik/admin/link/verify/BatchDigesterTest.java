@@ -25,7 +25,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class BatchDigesterTest {
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
     private static final int CRC_POSITION = 17;
     private static final SimpleRecord[] RECORDS = {
         new SimpleRecord(5, bytes("k"), bytes("v".repeat(20_000))),

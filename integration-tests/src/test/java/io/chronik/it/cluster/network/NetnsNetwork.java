@@ -1,5 +1,6 @@
 package io.chronik.it.cluster.network;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,20 +34,19 @@ public final class NetnsNetwork implements ClusterNetwork {
         this.nodes = nodes;
     }
 
-    /// Namespaces for nodes 1 to `nodes`.
-    ///
-    /// @throws AssertionError when this machine does not let us: such tests fail then, they are not skipped
+    /// Namespaces for nodes 1 to `nodes`. They are one of the [Prerequisites].
     public static NetnsNetwork of(int nodes) {
+        Prerequisites.program("ip");
         int subnet = freeSubnet();
         NetnsNetwork network =
                 new NetnsNetwork("ck" + ProcessHandle.current().pid() % 10_000 + "n" + subnet, subnet, nodes);
         try {
             network.build();
-            return network;
         } catch (AssertionError e) {
             network.close();
-            throw new AssertionError("no network namespaces here; this test needs root and the `ip` command", e);
+            Prerequisites.missing("root, for network namespaces\n" + e.getMessage());
         }
+        return network;
     }
 
     /// What an aborted run has left has routes that would take this one's packets.

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RebalancePlanTest {
-    private static final int SEEDS = 150 * Integer.getInteger("balancing.scale", 1);
+    private static final int SEEDS = 150 * Integer.getInteger("test.scale", 1);
 
     @Test
     void joinsEndWithinOneWithExactlyTheFewestMoves() {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// `-Dcorruption.scale=N` fuzzes N times as long.
+/// `-Dtest.scale=N` fuzzes N times as long.
 class DueTimeTest {
     private static final long DUE_MS = Instant.parse("2027-01-15T08:00:00Z").toEpochMilli();
 
@@ -57,7 +57,7 @@ class DueTimeTest {
                 Long.toString(DUE_MS).getBytes(UTF_8),
                 "2027-01-15T09:00:00.123456789+01:00".getBytes(UTF_8),
                 ByteBuffer.allocate(8).putLong(DUE_MS).array());
-        for (int i = 0; i < 5_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 5_000 * Integer.getInteger("test.scale", 1); i++) {
             byte[] seed = seeds.get(i % seeds.size());
             byte[] bytes = Arrays.copyOf(seed, random.nextBoolean() ? seed.length : 1 + random.nextInt(70));
             for (int edits = random.nextInt(4); edits > 0; edits--) {

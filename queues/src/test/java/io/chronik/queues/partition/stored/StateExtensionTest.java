@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// `-Dcorruption.scale=N` fuzzes N times as long.
+/// `-Dtest.scale=N` fuzzes N times as long.
 class StateExtensionTest {
     private static final StateExtension STATE = new StateExtension(
             3,
@@ -65,7 +65,7 @@ class StateExtensionTest {
     @Test
     void corruptBytesFailInNoOtherWay() {
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             byte[] bytes = STATE.encode();
             for (int edits = 0; edits <= i % 3; edits++) bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
 

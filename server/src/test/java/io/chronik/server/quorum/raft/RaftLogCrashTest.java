@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class RaftLogCrashTest {
     private static final long FIRST_SEED = Long.getLong("crash.seed", 0);
-    private static final int SEEDS = Integer.getInteger("crash.seeds", 2_000);
+    private static final int SEEDS = Integer.getInteger("crash.seeds", 2_000 * Integer.getInteger("test.scale", 1));
 
     @Test
     void whatWasToldIsThereAfterEveryCrash() throws Exception {

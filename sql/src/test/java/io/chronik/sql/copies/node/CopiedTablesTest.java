@@ -80,7 +80,7 @@ class CopiedTablesTest {
 
     @Test
     void rowsAndCountsAreThoseOfTheLogForAnyRecordsAndBounds() throws Exception {
-        for (int seed = 0; seed < Integer.getInteger("copies.scale", 1); seed++) {
+        for (int seed = 0; seed < Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             long fromCopies = 0;
             for (int step = 0; step < 4; step++) {

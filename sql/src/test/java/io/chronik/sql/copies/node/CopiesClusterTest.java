@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.OffsetRange;
@@ -49,14 +50,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real nodes with a directory as their object store. Run it with `-Dcopies.nodes=1`, or `3` to add a failover.
-@EnabledIfSystemProperty(named = "copies.nodes", matches = "1|3")
+/// Real nodes with a directory as their object store. There are three, or one with `-Dtest.nodes=1`.
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopiesClusterTest {
-    private static final int NODES = Integer.getInteger("copies.nodes", 1);
+    private static final int NODES = Integer.getInteger("test.nodes", 3);
 
     private Path directory;
     private TestCluster cluster;
@@ -167,7 +168,7 @@ class CopiesClusterTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "copies.nodes", matches = "3")
+    @DisabledIfSystemProperty(named = "test.nodes", matches = "1")
     void theBucketHasEachRecordOnceAfterAFailoverAndARestart() throws Exception {
         cluster.createTopic("events", 3, Map.of(ParquetCopies.ENABLE, "true"));
         produce("events", 0, 100);

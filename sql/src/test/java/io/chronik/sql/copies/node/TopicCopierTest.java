@@ -48,7 +48,7 @@ class TopicCopierTest {
     private long nowMs;
 
     static LongStream seeds() {
-        return LongStream.range(0, 25L * Integer.getInteger("copies.scale", 1));
+        return LongStream.range(0, 25L * Integer.getInteger("test.scale", 1));
     }
 
     @ParameterizedTest

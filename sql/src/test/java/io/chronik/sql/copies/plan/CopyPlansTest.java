@@ -51,7 +51,7 @@ class CopyPlansTest {
         assertThat(CopyFile.parse(name)).contains(file(-1));
         assertThat(CopyFile.parse(name.replace("v1", "v2"))).isEmpty();
         Random random = new Random(1);
-        for (int i = 0; i < 2_000 * Integer.getInteger("corruption.scale", 1); i++) {
+        for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             int at = random.nextInt(name.length());
             String changed = name.substring(0, at)
                     + String.valueOf("09f-/.v".charAt(random.nextInt(7))).repeat(random.nextInt(20))

@@ -27,7 +27,7 @@ class JsonScannerTest {
     @Test
     void acceptsExactlyWhatJacksonAcceptsAndReadsTheSameNumbers() {
         Random random = new Random(1);
-        for (int round = 0; round < 20_000 * Integer.getInteger("corruption.scale", 1); round++) {
+        for (int round = 0; round < 20_000 * Integer.getInteger("test.scale", 1); round++) {
             byte[] seed = SEEDS.get(random.nextInt(SEEDS.size())).getBytes(UTF_8);
             for (int edits = random.nextInt(3); edits > 0; edits--) {
                 seed[random.nextInt(seed.length)] =
@@ -48,7 +48,7 @@ class JsonScannerTest {
         int length = usual.length - ", padding follows".length();
         MemberPositions found = new MemberPositions(wanted);
         Random random = new Random(2);
-        for (int round = 0; round < 5_000 * Integer.getInteger("corruption.scale", 1); round++) {
+        for (int round = 0; round < 5_000 * Integer.getInteger("test.scale", 1); round++) {
             byte[] in = usual.clone();
             if (random.nextBoolean()) in[1 + random.nextInt(length - 1)] = SYNTAX[random.nextInt(SYNTAX.length)];
             int end = random.nextInt(4) == 0 ? 1 + random.nextInt(length) : length;

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `-Dcorruption.scale=N` fuzzes N times as long.
+/// `-Dtest.scale=N` fuzzes N times as long.
 class PointCodecTest {
-    private static final int SCALE = Integer.getInteger("corruption.scale", 1);
+    private static final int SCALE = Integer.getInteger("test.scale", 1);
     private static final int PLAIN_AT = 10;
 
     @TempDir

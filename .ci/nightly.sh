@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# Sourced by ./check: the stages of --nightly, which CONTRIBUTING.md describes. They run one after the other.
+# shellcheck disable=SC2154 # $program is from build.sh.
+nightly_stages=(ecosystem upgrade simulations fuzz queries node fault crash cluster chaos memory requests limits overload
+  semantic-search console packages bench speed)
+scale=1
+
+nightly_stage() {
+  case $1 in
+    ecosystem) integration-tests/run.sh ecosystem ;;
+    upgrade) one_test integration-tests/upgrade.sh af6ff0d && one_test integration-tests/upgrade.sh 56d5fe4 ;;
+    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds}="$(scaled 20000)" -Dsim.{trash,recovery}.seeds="$(scaled 1000)" ;;
+    fuzz)
+      fuzz "$(all_modules | grep -vxE 'simulator|metadata|sql|search')" 100 && fuzz 'metadata sql search' 25
+      ;;
+    queries) unit_tests sql -Dgroups=nightly -DexcludedGroups= -Dtest.nodes=1 &&
+      unit_tests "$(all_modules | grep -vx integration-tests)" -Dgroups=nightly -DexcludedGroups= ;;
+    node) soak node tools files ;;
+    fault | crash | cluster | chaos) soak "$1" ;;
+    memory) IT_OPTS="-Dtest.scale=$(scaled 2) ${IT_OPTS:-}" soak nightly ;;
+    requests) one_test integration-tests/requests.sh run "$(scaled 10000000)" ;;
+    limits) one_test integration-tests/limits.sh ;;
+    overload) one_test integration-tests/overload.sh "$(scaled 300)" ;;
+    semantic-search) one_test semantic_search ;;
+    console) one_test console/browser/run scale ;;
+    packages) packaging/test/run nightly ;;
+    bench) one_test ./chronik bench quick ;;
+    speed) one_test .ci/speed "$(git rev-list -1 --before='25 hours ago' HEAD)" ;;
+  esac
+}
+
+# Prints $1 times the scale factor, and at least 1.
+scaled() {
+  awk "BEGIN { n = int($1 * $scale + 0.5); printf \"%.0f\", n ? n : 1 }"
+}
+
+# fuzz MODULES TIMES
+fuzz() {
+  unit_tests "$1" -Dtest.scale="$(scaled "$2")" -Dtest.compiler.level=4 -Djunit.jupiter.execution.timeout.mode=disabled
+}
+
+soak() {
+  integration-tests/run.sh "--nightly=$scale" "$@"
+}
+
+one_test() {
+  "$@" && echo "1 passed, 0 failed"
+}
+
+semantic_search() {
+  local home=${CHRONIK_CACHE:-$HOME/.cache/chronik}/semantic-search
+  python3 -m venv "$home" && "$home/bin/pip" -q install huggingface_hub numpy onnxruntime 'tokenizers>=1' &&
+    "$home/bin/python" integration-tests/semantic_search.py "$program"
+}
+
+read_nightly_options() {
+  local named=()
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --list) printf '%s\n' "${nightly_stages[@]}" && exit ;;
+      --scale)
+        [[ ${2:-} =~ ^[0-9]*\.?[0-9]+$ && $2 =~ [1-9] ]] || usage_error "--scale needs a number above 0, such as 0.1"
+        scale=$2
+        shift
+        ;;
+      *)
+        [[ " ${nightly_stages[*]} " == *" $1 "* ]] || usage_error "$1 is not a nightly stage (${nightly_stages[*]})"
+        named+=("$1")
+        ;;
+    esac
+    shift
+  done
+  [ ${#named[@]} -eq 0 ] || nightly_stages=("${named[@]}")
+}
+
+check_nightly() {
+  local stage
+  start setup .ci/setup --nightly "${nightly_stages[@]}"
+  is_built || { run build build && run program build_program; } || return
+  await setup || return
+  for stage in "${nightly_stages[@]}"; do run "$stage" nightly_stage "$stage"; done
+}

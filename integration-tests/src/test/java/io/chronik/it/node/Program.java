@@ -1,0 +1,44 @@
+package io.chronik.it.node;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The files of the Debian package and the image, with their Java runtime. All nodes and commands of the tests run
+/// from there, so that what is tested is what is shipped. `-Dit.home` names another such directory.
+public final class Program {
+    private Program() {}
+
+    public static Path home() {
+        Path home = Path.of(System.getProperty("it.home", "../packaging/target/program/usr/lib/chronik"))
+                .toAbsolutePath()
+                .normalize();
+        if (!Files.isDirectory(home))
+            throw new IllegalStateException(home + " does not exist; integration-tests/run.sh builds it");
+        return home;
+    }
+
+    public static Path launcher() {
+        return home().resolve("bin/chronik");
+    }
+
+    static Path java() {
+        return home().resolve("runtime/bin/java");
+    }
+
+    /// @param kind `classes` for a node, `commands` or `sentinel`
+    static Path aotCache(String kind) {
+        return home().resolve("lib/" + kind + ".aot");
+    }
+
+    /// Its manifest names all other jars.
+    static Path mainJar() {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(home().resolve("lib"), "chronik-cli-*.jar")) {
+            return jars.iterator().next();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
