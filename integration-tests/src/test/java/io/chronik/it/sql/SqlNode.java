@@ -2,6 +2,7 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.node.Prerequisites;
 import io.chronik.admin.Json;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -76,6 +77,7 @@ final class SqlNode implements AutoCloseable {
     }
 
     static List<String> psql(String url, String... commands) {
+        Prerequisites.program("psql");
         List<String> line = new ArrayList<>(List.of("psql", "-XAt", "-v", "ON_ERROR_STOP=1", url));
         for (String command : commands) line.addAll(List.of("-c", command));
         return line;
