@@ -218,7 +218,8 @@ class DistributionTest {
         List<String> help = List.of(home().resolve("bin/chronik").toString(), "--help");
 
         assertThat(environments)
-                .allSatisfy(environment -> assertThat(run(environment, help).out()).startsWith("Usage"));
+                .allSatisfy(
+                        environment -> assertThat(run(environment, help).out()).startsWith("Usage"));
     }
 
     @Test
@@ -236,8 +237,7 @@ class DistributionTest {
     /// As under systemd or cron. The shell spells the name, because this JVM may have no locale either.
     @Test
     void textBeyondAsciiReachesACommandWithoutALocale() {
-        String script =
-                "echo v | \"$0\" produce t -q -k $'Z\\xc3\\xbcrich' -b $1 && \"$0\" consume t -e -o json -b $1";
+        String script = "echo v | \"$0\" produce t -q -k $'Z\\xc3\\xbcrich' -b $1 && \"$0\" consume t -e -o json -b $1";
         List<String> command =
                 List.of("bash", "-c", script, home().resolve("bin/chronik").toString(), running.bootstrap());
 

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds search to a node. Everything else is loaded by the first topic with an index, or the first request.
 public final class SearchFeature implements Feature {
-    private final Lazy<NodeSearch> search = new Lazy<>(() -> cluster().node().guard().build(() -> new NodeSearch(cluster())));
+    private final Lazy<NodeSearch> search =
+            new Lazy<>(() -> cluster().node().guard().build(() -> new NodeSearch(cluster())));
     private volatile @Nullable ClusterContext cluster;
 
     @Override

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds SQL to a node. Everything else is loaded by the first query.
 public final class SqlFeature implements Feature {
-    private final Lazy<EngineProcesses> processes =
-            new Lazy<>(() -> guard().build(() -> new EngineProcesses(cluster().node().config(), guard())));
-    private final Lazy<NodeQueries> queries = new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
+    private final Lazy<EngineProcesses> processes = new Lazy<>(
+            () -> guard().build(() -> new EngineProcesses(cluster().node().config(), guard())));
+    private final Lazy<NodeQueries> queries =
+            new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);
     private volatile @Nullable ClusterContext cluster;
     private @Nullable PostgresConfig postgres;

@@ -40,7 +40,8 @@ final class NodeTelemetry implements AutoCloseable {
         this.cluster = cluster;
         this.inventory = new ClientInventory(
                 cluster.nodeId(), cluster.memory().pool(MemoryKind.CLIENTS), cluster.metadata()::image);
-        this.observer = new TrafficObserver(inventory, System::nanoTime, cluster.node().guard());
+        this.observer =
+                new TrafficObserver(inventory, System::nanoTime, cluster.node().guard());
     }
 
     private TelemetryApis newApis() {

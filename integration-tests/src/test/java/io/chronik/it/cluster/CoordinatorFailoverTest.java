@@ -2,10 +2,10 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Soak;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

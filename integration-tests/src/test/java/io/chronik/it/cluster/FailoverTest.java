@@ -3,11 +3,11 @@ package io.chronik.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumingThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.AckClock;
 import io.chronik.it.cluster.network.ClusterNetwork;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Soak;
 import io.chronik.it.wire.RawKafka;
 import java.util.ArrayList;
 import java.util.List;

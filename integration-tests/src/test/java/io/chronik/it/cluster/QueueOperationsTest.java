@@ -3,7 +3,6 @@ package io.chronik.it.cluster;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.extension.ExtensionClient;
@@ -27,9 +26,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What an operator sees of a share group on three nodes.

@@ -2,9 +2,9 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

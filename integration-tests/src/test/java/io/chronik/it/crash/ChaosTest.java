@@ -2,7 +2,6 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.MetadataDigests;
 import io.chronik.it.cluster.network.NetnsNetwork;
@@ -12,6 +11,7 @@ import io.chronik.it.crash.HistoryChecker.Anomaly;
 import io.chronik.it.crash.Nemesis.Kind;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.security.SecurityCommands;
 import io.chronik.it.wire.RawKafka;

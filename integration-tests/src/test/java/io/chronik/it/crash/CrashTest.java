@@ -2,12 +2,12 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.crash.History.CommittedSample;
 import io.chronik.it.crash.History.Seen;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.wire.RawKafka;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.apache.kafka.clients.admin.TransactionState.EMPTY;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.crash.Nemesis.Kind;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.transactions.Copier;
 import io.chronik.it.transactions.Visible;
@@ -91,7 +91,8 @@ class ExactlyOnceTest {
     private void run(ClusterProcess cluster, int nodes) {
         String input = cluster.createTopic("input", PARTITIONS, nodes);
         String output = cluster.createTopic("output", PARTITIONS, nodes);
-        NumbersLoad numbers = new NumbersLoad(cluster, input, PARTITIONS, RECORDS / PARTITIONS, Soak.NIGHTLY ? 1_000 : 250);
+        NumbersLoad numbers =
+                new NumbersLoad(cluster, input, PARTITIONS, RECORDS / PARTITIONS, Soak.NIGHTLY ? 1_000 : 250);
         CommittedReader reader = new CommittedReader(cluster, output, PARTITIONS);
         BlockedPartitions blocked = new BlockedPartitions(cluster, output, PARTITIONS, TIMEOUT_MS);
         List<Load> loads = new ArrayList<>(List.of(numbers, reader, blocked));

@@ -2,10 +2,10 @@ package io.chronik.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.nio.file.Path;

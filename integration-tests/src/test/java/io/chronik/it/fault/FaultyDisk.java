@@ -1,8 +1,8 @@
 package io.chronik.it.fault;
 
-import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Prerequisites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

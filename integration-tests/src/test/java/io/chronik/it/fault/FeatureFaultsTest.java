@@ -42,7 +42,8 @@ class FeatureFaultsTest {
     @Test
     void aNodeWithBrokenFeaturesServesRecordsAndNamesTheCauses() throws Exception {
         String postgres = "127.0.0.1:" + Ports.free(1);
-        try (NodeProcess node = without("duckdb|lucene-core|chronik-(console|telemetry)|/(console|telemetry)/target/")) {
+        try (NodeProcess node =
+                without("duckdb|lucene-core|chronik-(console|telemetry)|/(console|telemetry)/target/")) {
             node.set("chronik.sql.postgres.listener", postgres).start();
             createTopic(node);
             assertThat(produce(node)).isZero();
@@ -80,7 +81,8 @@ class FeatureFaultsTest {
     void aPostgresPortThatIsInUseFailsTheStart() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 NodeProcess node = NodeProcess.in(directory)) {
-            var _ = node.set("chronik.sql.postgres.listener", "127.0.0.1:" + taken.getLocalPort()).launch();
+            var _ = node.set("chronik.sql.postgres.listener", "127.0.0.1:" + taken.getLocalPort())
+                    .launch();
 
             assertThat(node.awaitExit(LIMIT)).isOne();
             assertThat(node.tail()).contains("the port is in use");
@@ -99,7 +101,8 @@ class FeatureFaultsTest {
             chronik(node, "sql", "select 1");
             ProcessHandle.of(node.pid()).orElseThrow().children().forEach(children::add);
             for (ProcessHandle child : children)
-                Command.run(LIMIT, List.of("sh", "-c", "kill -STOP " + child.pid())).expectSuccess();
+                Command.run(LIMIT, List.of("sh", "-c", "kill -STOP " + child.pid()))
+                        .expectSuccess();
 
             // When
             node.kill();
@@ -107,9 +110,10 @@ class FeatureFaultsTest {
 
             // Then. An orphan that nobody collects stays as a zombie, which has no command.
             awaitIndexed(node);
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(children)
-                    .hasSizeGreaterThan(1)
-                    .noneMatch(child -> child.info().command().isPresent()));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(children)
+                            .hasSizeGreaterThan(1)
+                            .noneMatch(child -> child.info().command().isPresent()));
             assertThat(node.terminate()).isZero();
         } finally {
             children.forEach(ProcessHandle::destroyForcibly);
@@ -121,20 +125,25 @@ class FeatureFaultsTest {
         Pattern omitted = Pattern.compile(pattern + "|test-classes|-tests\\.jar");
         List<String> entries = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (!entry.isEmpty() && !omitted.matcher(entry).find()) entries.add(Path.of(entry).toAbsolutePath().toString());
+            if (!entry.isEmpty() && !omitted.matcher(entry).find())
+                entries.add(Path.of(entry).toAbsolutePath().toString());
         }
         Path script = Files.writeString(directory.resolve("chronik"), """
                 #!/bin/sh
                 exec '%s/bin/java' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' io.chronik.cli.Chronik "$@"
-                """.formatted(System.getProperty("java.home"), String.join(File.pathSeparator, entries)));
+                """.formatted(
+                        System.getProperty("java.home"), String.join(File.pathSeparator, entries)));
         assertThat(script.toFile().setExecutable(true)).isTrue();
-        return Nodes.quick(NodeProcess.in(directory)).set("chronik.search.nice", "0").launcher(script);
+        return Nodes.quick(NodeProcess.in(directory))
+                .set("chronik.search.nice", "0")
+                .launcher(script);
     }
 
     private static void createTopic(NodeProcess node) {
         var configs = Map.of("chronik.sql.parquet.enable", "true", "chronik.search.enable", "true");
         try (Admin admin = Clients.admin(node)) {
-            Clients.get(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(configs))).all());
+            Clients.get(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(configs)))
+                    .all());
         }
     }
 
@@ -146,7 +155,11 @@ class FeatureFaultsTest {
     }
 
     private static void awaitIndexed(NodeProcess node) {
-        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(Pages.get(node.httpAddress(), "/t/_count").body()).contains("\"count\":1"));
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                Pages.get(node.httpAddress(), "/t/_count").body())
+                        .contains("\"count\":1"));
     }
 
     /// Returns all that the command has printed.

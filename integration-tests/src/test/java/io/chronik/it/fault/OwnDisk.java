@@ -1,7 +1,7 @@
 package io.chronik.it.fault;
 
-import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
+import io.chronik.it.node.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.chronik.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
+import io.chronik.it.node.Soak;
 import io.chronik.it.wire.RawKafka;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,17 +1,11 @@
 package io.chronik.it.files;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.chronik.it.node.Prerequisites;
-import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Runs the clients for other languages in `clients/`. Each is installed by its script on first use.
 public final class OtherClients {
@@ -41,6 +35,8 @@ public final class OtherClients {
 
     /// Skips the test if what is in `folder` cannot be installed.
     public static void install(String folder) {
-        Prerequisites.install("the " + folder + " client", SCRIPTS.resolve(folder).resolve("install.sh").toString());
+        Prerequisites.install(
+                "the " + folder + " client",
+                SCRIPTS.resolve(folder).resolve("install.sh").toString());
     }
 }

@@ -3,10 +3,10 @@ package io.chronik.it.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.io.UncheckedIOException;

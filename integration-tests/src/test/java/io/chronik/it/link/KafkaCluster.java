@@ -1,13 +1,10 @@
 package io.chronik.it.link;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
-import io.chronik.it.node.Prerequisites;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
-import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Ports;
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Service;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Program;
 import io.chronik.it.node.Command;
+import io.chronik.it.node.Program;
 import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
 import java.io.File;
@@ -26,7 +26,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Runs the commands of a page in `docs/` with bash and the distribution's `chronik`.
 ///

@@ -1,13 +1,9 @@
 package io.chronik.it.node;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// The command line that starts a node, and the line that the node prints when it is ready.
 ///
@@ -59,8 +55,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
 
     /// `chronik` up to and without its first argument, with the JVM flags that the launcher gives a command.
     static List<String> clientCommand() {
-        return chronikCommand(
-                "commands", List.of("--add-opens=java.management/java.lang.management=ALL-UNNAMED"));
+        return chronikCommand("commands", List.of("--add-opens=java.management/java.lang.management=ALL-UNNAMED"));
     }
 
     private static List<String> chronikCommand(String aotCache, List<String> jvmArguments) {

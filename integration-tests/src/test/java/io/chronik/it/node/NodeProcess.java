@@ -1,16 +1,11 @@
 package io.chronik.it.node;
 
-import java.util.concurrent.locks.LockSupport;
-import java.io.InputStream;
-import org.awaitility.Awaitility;
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /// One node in its own process, with free ports and its own directory. It can be stopped or killed, and restarted
@@ -301,6 +298,7 @@ public final class NodeProcess implements Node, AutoCloseable {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+                .until(() -> children.stream()
+                        .allMatch(child -> child.info().command().isEmpty()));
     }
 }

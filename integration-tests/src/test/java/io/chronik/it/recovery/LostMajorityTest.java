@@ -34,7 +34,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Two of three disks are lost under load, and the cluster is recovered as docs/operations/disaster-recovery.md says.
 @Tag("cluster")

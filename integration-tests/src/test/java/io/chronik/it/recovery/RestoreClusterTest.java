@@ -3,7 +3,6 @@ package io.chronik.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.network.LoopbackNetwork;
@@ -11,6 +10,7 @@ import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
@@ -50,7 +50,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// All three data directories are destroyed under load, and a new cluster is restored from the backup as
 /// docs/operations/restore.md says. Prints what it measured. The store is a directory, and SeaweedFS in a nightly run.

@@ -26,7 +26,8 @@ final class OpenApiSurface {
 
     private void add(String path, JsonNode node) {
         lines.add(node.isValueNode() ? path + " = " + node.asText() : path);
-        if (node.isArray()) node.forEach(each -> add(path + "[" + each.path("name").asText() + "]", each));
+        if (node.isArray())
+            node.forEach(each -> add(path + "[" + each.path("name").asText() + "]", each));
         node.forEachEntry((key, value) -> {
             if (key.equals("$ref")) addSchema(path, value.asText());
             else if (!value.isTextual() || !PROSE.contains(key)) add(path + " " + key, value);

@@ -94,7 +94,9 @@ class ReleasedFeaturesTest {
             schemas.putArray(subject.asText()).add(first.path("id")).add(first.path("schema"));
         }
         byte[] tiered = values("cold").getBytes(UTF_8);
-        seen.put("cold", HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(tiered)));
+        seen.put(
+                "cold",
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(tiered)));
         seen.put("sql", chronik("sql", "-o", "csv", "SELECT text, sum(n) AS n FROM notes GROUP BY 1 ORDER BY 1"));
         seen.put("dead", values("dlq.jobs"));
         // An index may be rebuilt.
@@ -103,9 +105,14 @@ class ReleasedFeaturesTest {
                 Awaitility.await("the search hits")
                         .atMost(Duration.ofMinutes(1))
                         .ignoreExceptions()
-                        .until(() -> get("/notes/_search?q=whale").at("/hits/total/value"), expected.path("hits")::equals));
+                        .until(
+                                () -> get("/notes/_search?q=whale").at("/hits/total/value"),
+                                expected.path("hits")::equals));
         ArrayNode queue = seen.putArray("queue");
-        QUEUE_COUNT.matcher(chronik("group", "describe", "workers")).results().forEach(count -> queue.add(count.group(1)));
+        QUEUE_COUNT
+                .matcher(chronik("group", "describe", "workers"))
+                .results()
+                .forEach(count -> queue.add(count.group(1)));
 
         assertThat((Object) seen).isEqualTo(expected);
         assertThat(chronik("consume", "jobs", "--share", "-g", "workers", "-e", "-o", "text"))
@@ -116,9 +123,7 @@ class ReleasedFeaturesTest {
         StringBuilder lines = new StringBuilder();
         try (var consumer = Clients.consumer(node, "fetch.max.wait.ms", 10)) {
             Clients.readAll(
-                    consumer,
-                    topic,
-                    record -> lines.append(record.value()).append('\n'));
+                    consumer, topic, record -> lines.append(record.value()).append('\n'));
         }
         return lines.toString();
     }

@@ -2,16 +2,15 @@ package io.chronik.it.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Program;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
-import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Program;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -73,7 +72,8 @@ public final class RollingUpgradeCommand {
         try (ExactlyOnceLoad load = new ExactlyOnceLoad(cluster)) {
             load.awaitProgress();
             JsonNode before = check().path("upgrade");
-            needsFinalizing = before.path("metadataVersion").asInt() < before.path("targetVersion").asInt();
+            needsFinalizing = before.path("metadataVersion").asInt()
+                    < before.path("targetVersion").asInt();
             if (needsFinalizing) {
                 assertThat(fails(newBuild, "cluster upgrade finalize"))
                         .contains("not supported by the release on nodes");
@@ -122,7 +122,10 @@ public final class RollingUpgradeCommand {
     /// In the order that the check gives, which lists only the nodes that lack a metadata version.
     private void upgrade(ExactlyOnceLoad load) throws IOException {
         List<Integer> order = needsFinalizing
-                ? check().at("/upgrade/restartOrder").valueStream().map(JsonNode::asInt).toList()
+                ? check().at("/upgrade/restartOrder")
+                        .valueStream()
+                        .map(JsonNode::asInt)
+                        .toList()
                 : cluster.ids();
         for (int id : order) restart(id, newBuild, load);
         assertState("ready-to-finalize");

@@ -129,11 +129,13 @@ class SurfaceTest {
     @Test
     void allMetricsAndRoutesAreServedOnceANodeIsUsed() throws IOException {
         // The first SQL route starts a child process, which can take longer than a request may.
-        assertThat(offered("route")).isNotEmpty().allSatisfy(route -> Awaitility.await(route)
-                .atMost(Duration.ofMinutes(1))
-                .pollDelay(Duration.ZERO)
-                .ignoreException(UncheckedIOException.class)
-                .until(() -> page(route).statusCode(), status -> status == 200));
+        assertThat(offered("route"))
+                .isNotEmpty()
+                .allSatisfy(route -> Awaitility.await(route)
+                        .atMost(Duration.ofMinutes(1))
+                        .pollDelay(Duration.ZERO)
+                        .ignoreException(UncheckedIOException.class)
+                        .until(() -> page(route).statusCode(), status -> status == 200));
         List<String> metrics = offered("metric");
         assertThat(metrics).hasSizeGreaterThan(90);
         Awaitility.await("all metrics").untilAsserted(() -> assertThat(types()).containsAll(metrics));

@@ -2,11 +2,11 @@ package io.chronik.it.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.ProcFs;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

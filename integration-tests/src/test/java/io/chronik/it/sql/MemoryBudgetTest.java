@@ -9,6 +9,7 @@ import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
+import io.chronik.it.node.Program;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,9 +46,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledOnOs(OS.LINUX)
 class MemoryBudgetTest {
     private static final Path CHART_VALUES = Path.of("../packaging/helm/chronik/values.yaml");
-    private static final Path LAUNCHER = Path.of(
-                    System.getProperty("it.home", "../packaging/target/program/usr/lib/chronik"), "bin/chronik")
-            .toAbsolutePath();
+    private static final Path LAUNCHER = Program.launcher();
     private static final double SCALE = Double.parseDouble(System.getProperty("test.scale", "1"));
     private static final long RECORDS = (long) (1_000_000 * SCALE);
 
@@ -197,7 +196,8 @@ class MemoryBudgetTest {
     }
 
     private void awaitCopiesAndIndex(long records) throws IOException {
-        await(() -> assertThat(get("/v1/sql/copies").findValuesAsText("caughtUp")).containsOnly("true"));
+        await(() ->
+                assertThat(get("/v1/sql/copies").findValuesAsText("caughtUp")).containsOnly("true"));
         await(() -> assertThat(get("/events/_count").path("count").asLong()).isEqualTo(records));
         assertThat(get("/events/_count?q=whale").path("count").asLong()).isEqualTo(Math.ceilDiv(records, 1000));
     }

@@ -64,7 +64,8 @@ final class MemoryPeaks {
     @Override
     public synchronized String toString() {
         List<String> peaks = new ArrayList<>();
-        withFilesBytes.forEach((kind, bytes) -> peaks.add("%s %d (%d)".formatted(kind, peakBytes(kind) >> 20, bytes >> 20)));
+        withFilesBytes.forEach(
+                (kind, bytes) -> peaks.add("%s %d (%d)".formatted(kind, peakBytes(kind) >> 20, bytes >> 20)));
         return "peak MiB (with mapped files): " + String.join(", ", peaks);
     }
 

@@ -2,13 +2,13 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Prerequisites;
 import io.chronik.admin.Json;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
+import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.TempDirs;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.it.node.Soak;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Ports;
+import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfig;

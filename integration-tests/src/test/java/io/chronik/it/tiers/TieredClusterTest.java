@@ -3,14 +3,14 @@ package io.chronik.it.tiers;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.it.node.Soak;
-import io.chronik.it.node.Prerequisites;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Ports;
+import io.chronik.it.node.Prerequisites;
+import io.chronik.it.node.Soak;
 import io.chronik.objectstore.s3.FaultyProxy;
 import io.chronik.objectstore.s3.SeaweedFs;
 import io.chronik.server.feature.HealthChecks;

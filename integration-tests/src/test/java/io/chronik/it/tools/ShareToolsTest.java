@@ -25,7 +25,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /// Kafka's tools for share groups and client metrics, as an operator would type them. Each takes seconds to start, so
 /// most run only with `--nightly` or by `ecosystem.sh share-tools`.

@@ -67,7 +67,9 @@ final class LocalIndexes implements AutoCloseable {
         wakeups.release();
         if (isRunning || isClosed()) return;
         isRunning = true;
-        Thread.ofVirtual().name("chronik-search-indexes").start(() -> cluster.node().guard().run(this::run));
+        Thread.ofVirtual()
+                .name("chronik-search-indexes")
+                .start(() -> cluster.node().guard().run(this::run));
     }
 
     private void run() {

@@ -94,11 +94,14 @@ final class SearchPeers {
                 .thenApplyAsync(
                         response -> {
                             response.release().run();
-                            var carrier = (DescribeClusterResponseData) response.body().data();
+                            var carrier = (DescribeClusterResponseData)
+                                    response.body().data();
                             String problem = carrier.errorCode() == Errors.NONE.code()
                                     ? "the node's release has no search"
                                     : Objects.requireNonNullElse(carrier.errorMessage(), SILENT);
-                            return PeerReply.EXTENSION.responseIn(carrier).orElseGet(() -> new PeerReply.Failed(problem));
+                            return PeerReply.EXTENSION
+                                    .responseIn(carrier)
+                                    .orElseGet(() -> new PeerReply.Failed(problem));
                         },
                         Thread::startVirtualThread)
                 .exceptionally(_ -> new PeerReply.Failed(SILENT))

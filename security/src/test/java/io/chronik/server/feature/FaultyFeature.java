@@ -1,10 +1,6 @@
 package io.chronik.server.feature;
 
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.Feature;
-import io.chronik.server.feature.NodeContext;
-import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AccessLevel;
 import io.chronik.server.http.Route;
 import io.chronik.server.http.protocol.Response;

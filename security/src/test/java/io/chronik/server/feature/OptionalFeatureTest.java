@@ -12,8 +12,6 @@ import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
-import io.chronik.server.feature.Feature;
-import io.chronik.server.feature.Features;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.startup.StartFailure;
 import java.io.IOException;
@@ -48,8 +46,9 @@ class OptionalFeatureTest {
     private static final List<String> OWN_WORK = List.of(
             "settings enabled configure install prepare start routes listener lane timer worker periodic".split(" "));
     private static final List<String> REQUESTS = List.of("http", "handler", "thread", "observer", "metrics", "health");
-    private static final List<String> POINTS =
-            Stream.of(OWN_WORK, REQUESTS, List.of("close", "required")).flatMap(List::stream).toList();
+    private static final List<String> POINTS = Stream.of(OWN_WORK, REQUESTS, List.of("close", "required"))
+            .flatMap(List::stream)
+            .toList();
 
     @TempDir
     Path directory;
@@ -141,7 +140,8 @@ class OptionalFeatureTest {
         Map<String, Object> properties =
                 Map.of("bootstrap.servers", "127.0.0.1:" + port(node), "enable.idempotence", false);
         try (var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
-            assertThat(producer.send(new ProducerRecord<>("t", "tea")).get().offset()).isZero();
+            assertThat(producer.send(new ProducerRecord<>("t", "tea")).get().offset())
+                    .isZero();
         }
     }
 

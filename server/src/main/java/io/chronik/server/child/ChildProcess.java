@@ -100,7 +100,8 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     /// The future fails with [ChildEnded], or with a `Failure` that has the message of the handler's exception. Its
     /// callbacks must not block.
     public CompletableFuture<A> send(Q request) {
-        Frame frame = new Frame(lastId.incrementAndGet(), Frame.Kind.MESSAGE, RecordCodec.write(protocol.requestType(), request));
+        Frame frame = new Frame(
+                lastId.incrementAndGet(), Frame.Kind.MESSAGE, RecordCodec.write(protocol.requestType(), request));
         if (frame.body().length > Frame.MAX_BYTES)
             return CompletableFuture.failedFuture(
                     new Failure("the request is larger than " + (Frame.MAX_BYTES >> 20) + " MiB"));
@@ -215,7 +216,9 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
     private String explainExit() {
         int status = process.onExit().join().exitValue();
         if (hasStarted || status == EXIT_KILLED) return describe(status);
-        String warning = lastWarning.completeOnTimeout("", EXIT_WAIT_MS, TimeUnit.MILLISECONDS).join();
+        String warning = lastWarning
+                .completeOnTimeout("", EXIT_WAIT_MS, TimeUnit.MILLISECONDS)
+                .join();
         return cannotStart(warning.isEmpty() ? describe(status) : warning, guard);
     }
 

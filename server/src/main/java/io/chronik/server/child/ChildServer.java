@@ -114,7 +114,8 @@ public final class ChildServer<Q, A> {
 
     private void stop() {
         try {
-            Thread closing = Thread.ofPlatform().daemon().start(() -> handler.join().close());
+            Thread closing =
+                    Thread.ofPlatform().daemon().start(() -> handler.join().close());
             var _ = closing.join(Duration.ofMillis(SHUTDOWN_MS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -125,7 +126,8 @@ public final class ChildServer<Q, A> {
     private Frame respond(Frame request) {
         try {
             Q decoded = RecordCodec.read(protocol.requestType(), request.body());
-            byte[] body = RecordCodec.write(protocol.responseType(), handler.join().handle(decoded));
+            byte[] body =
+                    RecordCodec.write(protocol.responseType(), handler.join().handle(decoded));
             if (body.length > Frame.MAX_BYTES)
                 throw new Failure("the response is larger than " + (Frame.MAX_BYTES >> 20) + " MiB");
             return new Frame(request.id(), Frame.Kind.MESSAGE, body);

@@ -12,7 +12,8 @@ public final class Extensions {
 
     /// Serves the extension with this tag on the client listeners.
     public static void serve(ClusterContext cluster, int tag, Supplier<SenderService<?, ?>> service) {
-        Lazy<ApiHandler> handler = new Lazy<>(() -> new ExtensionHandler<>(service.get(), cluster.security(), cluster.node().guard()));
+        Lazy<ApiHandler> handler = new Lazy<>(() -> new ExtensionHandler<>(
+                service.get(), cluster.security(), cluster.node().guard()));
         cluster.apis()
                 .addExtension(
                         tag,

@@ -104,7 +104,8 @@ public final class ApiRegistry {
     /// Watches all requests on the client listeners. Only one feature can do so.
     public void observeWith(RequestObserver added) {
         if (all.frozen) throw new IllegalStateException("an observer must be registered during the install phase");
-        if (!all.observer.equals(RequestObserver.NONE)) throw new IllegalArgumentException("two observers are registered");
+        if (!all.observer.equals(RequestObserver.NONE))
+            throw new IllegalArgumentException("two observers are registered");
         all.observer = guard.isOptional() ? request -> observe(added, request) : added;
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// | [#prepare] | is registered and has its replicas, but serves no client | work that clients must wait for |
 /// | [#start] | serves clients | background work |
 ///
-/// An exception from a phase fails the start, unless the feature is [optional][#isOptional]. To be stopped, a feature
+/// An exception from a phase fails the start, unless the feature is optional. To be stopped, a feature
 /// passes what it opens to [Lifecycle#onStop]: the node then unwinds the phases in reverse, also after a failed start.
 ///
 /// A feature declares its settings as data, in `META-INF/chronik/broker.tsv`, `topic.tsv` or `group.tsv` of its jar.
@@ -31,10 +31,12 @@ public interface Feature {
     String name();
 
     /// Whether records are safe and can flow without this feature. If so, its failures go to its
-    /// [guard][NodeContext#guard], and stop neither the node nor its start. Only an operator's mistake still fails the
+    /// `NodeContext.guard()`, and stop neither the node nor its start. Only an operator's mistake still fails
+    the
     /// start: a `ConfigProblem`, a `BindFailure` or a `StartFailure`.
     ///
-    /// The contexts guard its routes, handlers, metadata listeners, lanes, metrics and health checks. It must run its
+    /// The contexts guard its routes, handlers, metadata listeners, lanes, metrics and health checks. It must run
+    its
     /// own threads and any other callback through the guard, and cannot have a coordinator or check batches.
     default boolean isOptional() {
         return false;

@@ -34,7 +34,8 @@ final class FeatureDiscovery {
         @Override
         public void configure(NodeContext node) {
             node.guard().disable(cause);
-            List<String> paths = tagsAndPaths.stream().filter(each -> each.startsWith("/")).toList();
+            List<String> paths =
+                    tagsAndPaths.stream().filter(each -> each.startsWith("/")).toList();
             node.router().addLazily(paths, () -> {
                 throw new IllegalStateException(cause);
             });
@@ -63,7 +64,10 @@ final class FeatureDiscovery {
         List<Feature> found = new ArrayList<>();
         for (String type : classes) {
             try {
-                found.add(loader.loadClass(type).asSubclass(Feature.class).getConstructor().newInstance());
+                found.add(loader.loadClass(type)
+                        .asSubclass(Feature.class)
+                        .getConstructor()
+                        .newInstance());
             } catch (ReflectiveOperationException | RuntimeException | LinkageError failure) {
                 List<String> columns = optional.get(type);
                 if (columns == null)

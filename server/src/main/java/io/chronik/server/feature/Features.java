@@ -136,7 +136,9 @@ public final class Features {
     }
 
     private List<String> findings() {
-        return guards.values().stream().flatMap(guard -> guard.finding().stream()).toList();
+        return guards.values().stream()
+                .flatMap(guard -> guard.finding().stream())
+                .toList();
     }
 
     private void collect(MetricFamilies families) {

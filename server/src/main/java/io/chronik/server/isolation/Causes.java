@@ -17,7 +17,8 @@ public final class Causes {
     /// Whether code could not be loaded. That comes from the installation and not from a request, and the JVM does not
     /// try again.
     public static boolean isLinkage(Throwable failure) {
-        return chain(failure).anyMatch(each -> each instanceof LinkageError || each instanceof ServiceConfigurationError);
+        return chain(failure)
+                .anyMatch(each -> each instanceof LinkageError || each instanceof ServiceConfigurationError);
     }
 
     /// One line with the root cause.

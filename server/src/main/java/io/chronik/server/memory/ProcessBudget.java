@@ -93,9 +93,8 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
         if (sum(running) + wantedBytes <= childrenBytes()) return Admission.START;
         boolean isCountSet = child == Child.QUERY && explicit.concurrency > 0;
         for (Share other : running) {
-            boolean runsBeside = other.child == child
-                    ? isCountSet && other.sizeBytes <= wantedBytes
-                    : other.child == Child.SEARCH;
+            boolean runsBeside =
+                    other.child == child ? isCountSet && other.sizeBytes <= wantedBytes : other.child == Child.SEARCH;
             if (!runsBeside) return Admission.WAIT;
         }
         boolean isSizeSet = (child == Child.SEARCH ? explicit.searchHeapBytes : explicit.sqlBytes) > 0;

@@ -27,7 +27,9 @@ final class MemoryMetrics {
         families.gauge("chronik_memory_budget_bytes", "The memory for the node and its child processes together.")
                 .add(budget.totalBytes());
         Family reserved = families.gauge(
-                "chronik_memory_budget_reserved_bytes", "The part of that budget that these processes hold.", "process");
+                "chronik_memory_budget_reserved_bytes",
+                "The part of that budget that these processes hold.",
+                "process");
         Family waiting = families.gauge(
                 "chronik_memory_budget_waiting_processes", "Child processes that wait for memory to start.", "process");
         reserved.add(budget.nodeBytes(), "node");

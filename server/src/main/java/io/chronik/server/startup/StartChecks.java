@@ -96,7 +96,8 @@ public final class StartChecks {
         if (cause instanceof StartFailure known) return known;
         if (cause instanceof Error)
             return new StartFailure(
-                    "the node cannot start: " + Causes.describe(cause) + "; check its Java runtime and its jars", cause);
+                    "the node cannot start: " + Causes.describe(cause) + "; check its Java runtime and its jars",
+                    cause);
         String message = cause.getMessage();
         return new StartFailure(message == null ? cause.toString() : message, cause);
     }

@@ -56,7 +56,8 @@ public record ConfiguredNode(
         NodeHttp http = lifecycle.onStop(new NodeHttp(config, readiness));
         Lanes lanes = lifecycle.onStop(
                 new Lanes((lane, failure) -> fatal.fail("an event on lane " + lane + " failed", failure)));
-        NodeContext context = new NodeContext(config, lanes, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
+        NodeContext context = new NodeContext(
+                config, lanes, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());

@@ -125,7 +125,10 @@ class ChildProcessTest {
         Process child = (state.equals("starting") ? launch(main, "forever") : launch(main)).start();
         try (var in = new DataInputStream(child.getInputStream())) {
             var out = new DataOutputStream(child.getOutputStream());
-            Frame.of(Frame.Kind.LOCK, Files.createFile(directory.resolve("lock")).toString()).writeTo(out);
+            Frame.of(
+                            Frame.Kind.LOCK,
+                            Files.createFile(directory.resolve("lock")).toString())
+                    .writeTo(out);
             Frame.readFrom(in);
             if (!state.equals("locked")) Frame.of(Frame.Kind.START, "").writeTo(out);
             if (state.equals("starting")) await().until(() -> Files.exists(directory.resolve("started")));

@@ -54,7 +54,8 @@ class ProcessBudgetTest {
             List<Share> running = new ArrayList<>();
             for (int step = 0; step < 30; step++) {
                 Child child = Child.values()[random.nextInt(3)];
-                long count = running.stream().filter(each -> each.child() == child).count();
+                long count =
+                        running.stream().filter(each -> each.child() == child).count();
                 Admission admission = budget.admit(child, running);
                 if (count >= (child == QUERY ? budget.concurrency() : 1)) {
                     running.remove(random.nextInt(running.size()));
@@ -95,11 +96,16 @@ class ProcessBudgetTest {
 
     @Test
     void anOvercommitIsReportedBeforeAnyChildRuns() {
-        assertThat(container(2048, new Explicit(512 * MIB, 2, 0)).overcommit(List.of())).isEmpty();
+        assertThat(container(2048, new Explicit(512 * MIB, 2, 0)).overcommit(List.of()))
+                .isEmpty();
         assertThat(container(256, Explicit.NONE).overcommit(List.of())).isEmpty();
-        assertThat(container(2048, new Explicit(512 * MIB, 3, 0)).overcommit(List.of()).orElseThrow())
+        assertThat(container(2048, new Explicit(512 * MIB, 3, 0))
+                        .overcommit(List.of())
+                        .orElseThrow())
                 .contains("2048 MiB", "1536 MiB", ProcessBudget.SQL_MEMORY, ProcessBudget.SQL_CONCURRENCY);
-        assertThat(new ProcessBudget(1024 * MIB, 1024 * MIB, MIB, Explicit.NONE).overcommit(List.of()).orElseThrow())
+        assertThat(new ProcessBudget(1024 * MIB, 1024 * MIB, MIB, Explicit.NONE)
+                        .overcommit(List.of())
+                        .orElseThrow())
                 .contains("lower the heap");
     }
 

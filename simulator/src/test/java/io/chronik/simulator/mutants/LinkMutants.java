@@ -37,7 +37,8 @@ final class LinkMutants {
                     "a new epoch at the source is trusted",
                     "PartitionMirror",
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
-                    "knownEpoch < -1", 155L),
+                    "knownEpoch < -1",
+                    155L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",

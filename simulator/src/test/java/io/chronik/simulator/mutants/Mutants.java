@@ -44,7 +44,8 @@ final class Mutants {
                         "a grown in-sync set does not count until it is committed",
                         "ReplicaProgress",
                         "for (IsrProposal proposal : open) reached =",
-                        "for (IsrProposal proposal : List.<IsrProposal>of()) reached =", 4L),
+                        "for (IsrProposal proposal : List.<IsrProposal>of()) reached =",
+                        4L),
                 mutant(
                         "the leader counts what it has not synced",
                         "Leading",
@@ -88,7 +89,8 @@ final class Mutants {
                         Leading anew = new Leading(replica, newMinInSyncReplicas, maxLagMs);
                         replica.become(anew);
                         anew.advanceSelf();
-                    }""", 174L),
+                    }""",
+                        174L),
                 mutant(
                         "a new leader says at once where the log ends",
                         "Leading",
@@ -134,12 +136,14 @@ final class Mutants {
                         "withElections(new Command.AddNode(new NodeImage(node.id(), epoch, node.directoryId(),"
                                 + " node.incarnationId(), node.endpoints(), node.rack(), NodeImage.State.ACTIVE,"
                                 + " node.draining(), node.reportedIndex(), node.metadataVersions())),"
-                                + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())", 9L),
+                                + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())",
+                        9L),
                 mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
                         "if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
-                        "", 150L),
+                        "",
+                        150L),
                 mutant(
                         "an earlier registration joins",
                         "AlterPartitions",
@@ -151,7 +155,8 @@ final class Mutants {
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
-                        "if (mayLead(replica)) return replica;", 12L),
+                        "if (mayLead(replica)) return replica;",
+                        12L),
                 new Mutant(
                         "a snapshot forgets settings",
                         "ImageSnapshot",
@@ -167,7 +172,8 @@ final class Mutants {
                         "a node follows the metadata from before its registration",
                         "PartitionRegistry",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
-                        "return true;", 9L),
+                        "return true;",
+                        9L),
                 mutant(
                         "replicas that are open miss their new roles",
                         "PartitionRegistry",
@@ -177,7 +183,8 @@ final class Mutants {
                         "a coordinator serves before its high watermark tells what is committed",
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
-                        "", 73L),
+                        "",
+                        73L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",

@@ -41,7 +41,8 @@ final class QueueMutants {
                     "partition/Lifecycle",
                     "counters.delivered += run.count();",
                     "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
-                            + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }", 3L),
+                            + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",
+                    3L),
             mutant(
                     "delayed records are due early",
                     "Waits",

@@ -28,7 +28,12 @@ final class TailMutants {
                     "Math.min(writtenTo, end - activity.newBytes())",
                     "end - activity.newBytes()"),
             mutant("a tail begins without its first block", "Tails", "readLastBlock(plain, sizeBytes, chunks);", ""),
-            mutant("a failed direct write is passed over", "TailWriter", "for (Tail tail : tails) tail.spill();", "", 74L),
+            mutant(
+                    "a failed direct write is passed over",
+                    "TailWriter",
+                    "for (Tail tail : tails) tail.spill();",
+                    "",
+                    74L),
             mutant(
                     "what the disk has no room for is held",
                     "Tail",
@@ -38,18 +43,21 @@ final class TailMutants {
                     "a half of the journal is reused before the tails are written",
                     "SegmentSync",
                     "Tail.writeAll(tails, pace);\n        if (segments.size() >= MANY && ",
-                    "if (", 14L),
+                    "if (",
+                    14L),
             mutant("a segment is listed in only one half", "DurableMark", "listedIn == list && ", "", 17L),
             mutant(
                     "replay looks for records only at page boundaries",
                     "JournalReplay",
                     "claimed : Disk.SECTOR_BYTES",
-                    "claimed : Disk.PAGE_BYTES", 8L),
+                    "claimed : Disk.PAGE_BYTES",
+                    8L),
             mutant(
                     "a record's checksum is for another position",
                     "CommitJournal",
                     "open.alignmentBytes(), position)",
-                    "open.alignmentBytes(), half.usedBytes)", 8L),
+                    "open.alignmentBytes(), half.usedBytes)",
+                    8L),
             mutant("an unread log drops unwritten bytes", "Tail", "Math.min(position, writtenTo)", "position"),
             mutant("a lent chunk is reused", "TailChunks", "users.decrementAndGet() == 0", "users.getAndSet(0) > 0"),
             mutant("a loan is never returned", "TailSlice", "if (loan != null) loan.onReturned().run();", "", 4L),
@@ -71,5 +79,6 @@ final class TailMutants {
                     "a segment is completed with its tail",
                     "LogSegments",
                     "void roll() {\n        endTail();",
-                    "void roll() {", 14L));
+                    "void roll() {",
+                    14L));
 }

@@ -26,7 +26,8 @@ final class TransactionMutants {
                     "a coordinator does not watch what the one before it has left open",
                     "TransactionShard",
                     "else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);",
-                    "", 136L),
+                    "",
+                    136L),
             mutant(
                     "a transaction whose time is over stays open",
                     "TransactionShard",

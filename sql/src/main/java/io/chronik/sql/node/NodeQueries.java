@@ -81,7 +81,8 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
             try {
                 run(caller, query, slot, turn);
             } catch (RuntimeException | Error e) {
-                String cause = String.valueOf(cluster.node().guard().onRequestFailed(e).getMessage());
+                String cause =
+                        String.valueOf(cluster.node().guard().onRequestFailed(e).getMessage());
                 slot.stop(new SqlError(SqlError.Kind.ENGINE, cause));
             } finally {
                 forget(slot);

@@ -43,7 +43,8 @@ public final class PostgresPort implements AutoCloseable {
     private final CustomProtocolListener listener;
 
     /// Binds the port and starts to serve.
-    public PostgresPort(PostgresConfig config, NodeSecurity security, SqlQueries queries, FeatureGuard guard) throws BindFailure {
+    public PostgresPort(PostgresConfig config, NodeSecurity security, SqlQueries queries, FeatureGuard guard)
+            throws BindFailure {
         shared = new Shared(
                 security.encryptionOf(config.tlsSource()),
                 !config.tlsSource().securityProtocol().startsWith("SASL"),

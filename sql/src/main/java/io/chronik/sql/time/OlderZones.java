@@ -57,7 +57,8 @@ final class OlderZones {
     /// The zones that are known now, including the log's own. Starts to learn those that are missing from `offset` on.
     List<TimeOrder.Zone> all(TopicIdPartition id, PartitionView view, long offset) {
         Learned older = of(id, view);
-        if (Math.max(offset, older.endOffset()) < unknownEnd(view) && queued.add(id)) reader.execute(() -> guard.run(() -> learn(id)));
+        if (Math.max(offset, older.endOffset()) < unknownEnd(view) && queued.add(id))
+            reader.execute(() -> guard.run(() -> learn(id)));
         return Stream.concat(
                         older.order().zones().stream(),
                         view.log().timeOrder().zones().stream().filter(zone -> zone.start() >= older.endOffset()))

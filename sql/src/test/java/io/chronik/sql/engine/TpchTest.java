@@ -3,7 +3,6 @@ package io.chronik.sql.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import org.junit.jupiter.api.Tag;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.sql.SqlClient;
 import io.chronik.admin.sql.SqlColumn;
@@ -23,9 +22,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TPC-H's 22 queries over topics, against DuckDB over the same records in JSON files.

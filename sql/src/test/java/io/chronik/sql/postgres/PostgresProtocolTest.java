@@ -290,7 +290,8 @@ class PostgresProtocolTest {
         assertThatThrownBy(() -> new PostgresPort(
                         PostgresConfig.of(cluster.context(1).config()),
                         cluster.context(1).cluster().security(),
-                        (_, query) -> new Endless(query), new FeatureGuard("sql")))
+                        (_, query) -> new Endless(query),
+                        new FeatureGuard("sql")))
                 .hasMessageContaining("the port is in use");
     }
 
@@ -311,7 +312,8 @@ class PostgresProtocolTest {
                 2,
                 idleMs,
                 cursorIdleMs);
-        ports.add(new PostgresPort(config, node.cluster().security(), (_, query) -> new Endless(query), new FeatureGuard("sql")));
+        ports.add(new PostgresPort(
+                config, node.cluster().security(), (_, query) -> new Endless(query), new FeatureGuard("sql")));
         return ports.getLast().port();
     }
 

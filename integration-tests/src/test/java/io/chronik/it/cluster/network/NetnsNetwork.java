@@ -1,7 +1,7 @@
 package io.chronik.it.cluster.network;
 
-import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Command;
+import io.chronik.it.node.Prerequisites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -87,7 +87,10 @@ final class NodeCopies implements AutoCloseable {
         hasNews = true;
         notifyAll();
         if (thread == null && !isClosed)
-            thread = Thread.ofPlatform().daemon().name("chronik-sql-copies").start(() -> cluster.node().guard().run(this::run));
+            thread = Thread.ofPlatform()
+                    .daemon()
+                    .name("chronik-sql-copies")
+                    .start(() -> cluster.node().guard().run(this::run));
     }
 
     Optional<TopicCopier> copier(Uuid topicId) {
