@@ -31,13 +31,12 @@ public interface Feature {
     String name();
 
     /// Whether records are safe and can flow without this feature. If so, its failures go to its
-    /// `NodeContext.guard()`, and stop neither the node nor its start. Only an operator's mistake still fails
-    the
-    /// start: a `ConfigProblem`, a `BindFailure` or a `StartFailure`.
+    /// [guard][NodeContext#guard], and stop neither the node nor its start. Only an operator's mistake
+    /// still fails the start: a `ConfigProblem`, a `BindFailure` or a `StartFailure`.
     ///
-    /// The contexts guard its routes, handlers, metadata listeners, lanes, metrics and health checks. It must run
-    its
-    /// own threads and any other callback through the guard, and cannot have a coordinator or check batches.
+    /// The contexts guard its routes, handlers, metadata listeners, lanes, metrics and health checks.
+    /// It must run its own threads and any other callback through the guard, and cannot have a
+    /// coordinator or check batches.
     default boolean isOptional() {
         return false;
     }
