@@ -53,7 +53,7 @@ class ProcessBudgetTest {
             ProcessBudget budget = anyBudget(random, round % 2 == 0 ? Explicit.NONE : anyExplicit(random));
             List<Share> running = new ArrayList<>();
             for (int step = 0; step < 30; step++) {
-                Child child = Child.values()[random.nextInt(3)];
+                Child child = List.of(Child.values()).get(random.nextInt(3));
                 long count =
                         running.stream().filter(each -> each.child() == child).count();
                 Admission admission = budget.admit(child, running);
