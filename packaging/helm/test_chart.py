@@ -156,7 +156,7 @@ class ChartTest(unittest.TestCase):
             self.assertIn(message, helm(values, "template", "chronik").stderr)
 
     def test_the_default_image_is_that_of_this_release(self) -> None:
-        release = re.search("<version>(.*?)</version>", (CHART.parents[2] / "pom.xml").read_text())[1]
+        release = re.search("<revision>(.*?)</revision>", (CHART.parents[2] / "pom.xml").read_text())[1]
         self.assertEqual(f"chronik:{release}", pod_of(render({}))["spec"]["containers"][0]["image"])
 
 
