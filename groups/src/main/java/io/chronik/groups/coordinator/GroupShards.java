@@ -90,7 +90,7 @@ final class GroupShards implements CoordinatorShards {
     private boolean tell(ClusterImage image) {
         TopicMetadata next = topics.copy();
         try {
-            next.advanceTo(image).ifPresent(step -> library.onMetadataUpdate(step.delta(), step.image()));
+            next.advanceTo(image).ifPresent(step -> trashed.updateLibrary(step, image));
             topics = next;
             return true;
         } catch (RuntimeException e) {

@@ -8,15 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.metadata.UnregisterBrokerRecord;
+import org.apache.kafka.coordinator.group.GroupCoordinatorShard.DeletedTopic;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
+import org.apache.kafka.image.TopicsDelta;
 import org.jspecify.annotations.Nullable;
 
 /// Converts our [ClusterImage] into the metadata that Kafka's group coordinator reads: topics, their ids and
@@ -30,7 +33,30 @@ final class TopicMetadata {
     private MetadataImage image = MetadataImage.EMPTY;
 
     /// What to tell the coordinator: the change, and the state after it.
-    record Step(MetadataDelta delta, MetadataImage image) {}
+    record Step(MetadataDelta delta, MetadataImage image) {
+        List<DeletedTopic> deleted() {
+            TopicsDelta topics = delta.topicsDelta();
+            if (topics == null) return List.of();
+            return topics.deletedTopicIds().stream()
+                    .map(id -> new DeletedTopic(id, topics.image().getTopic(id).name()))
+                    .toList();
+        }
+
+        /// Only the deletions, in which each of `hidden` has a name that no topic can have.
+        MetadataDelta deletionsWithoutNamesOf(Set<DeletedTopic> hidden) {
+            MetadataDelta before =
+                    new MetadataDelta.Builder().setImage(MetadataImage.EMPTY).build();
+            for (DeletedTopic topic : deleted()) {
+                String name = hidden.contains(topic) ? topic.name() + " (in the trash)" : topic.name();
+                before.replay(new TopicRecord().setName(name).setTopicId(topic.id()));
+            }
+            MetadataDelta deletions = new MetadataDelta.Builder()
+                    .setImage(before.apply(MetadataProvenance.EMPTY))
+                    .build();
+            deleted().forEach(topic -> deletions.replay(new RemoveTopicRecord().setTopicId(topic.id())));
+            return deletions;
+        }
+    }
 
     /// Stands where this one does, and goes on by itself.
     TopicMetadata copy() {

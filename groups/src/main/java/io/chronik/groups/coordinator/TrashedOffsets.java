@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotCoordinatorException;
@@ -14,11 +15,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
+import org.apache.kafka.coordinator.common.runtime.KRaftCoordinatorMetadataDelta;
+import org.apache.kafka.coordinator.common.runtime.KRaftCoordinatorMetadataImage;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
+import org.apache.kafka.coordinator.group.GroupCoordinatorShard.DeletedTopic;
 
 /// Keeps the group offsets of trashed topics, and brings them back after a restore, by writing the [OffsetMoves] of
-/// each loaded partition of `__consumer_offsets`. Any thread; nothing blocks.
+/// each loaded partition of `__consumer_offsets`. Any thread.
 ///
 /// The moves are written when the trash changes. A partition that missed that, because it was loading or the write
 /// failed, catches up before its next offset commit or fetch.
@@ -40,8 +44,7 @@ final class TrashedOffsets {
         this.time = time;
     }
 
-    /// Call before the library gets the same image, because it deletes the offsets of deleted topics. Each partition
-    /// runs its operations in order.
+    /// Call before [#updateLibrary] with the same image.
     void onImage(ClusterImage next) {
         CompletableFuture<Void> waiting;
         synchronized (this) {
@@ -52,6 +55,28 @@ final class TrashedOffsets {
             nextImage = new CompletableFuture<>();
         }
         waiting.complete(null);
+    }
+
+    /// Passes the step to `next` on to the library, which may block. The library deletes the offsets under a
+    /// deleted topic's name, also in a partition that has missed their move. So that part of it is not told
+    /// the names of topics that went into the trash.
+    void updateLibrary(TopicMetadata.Step step, ClusterImage next) {
+        List<DeletedTopic> trashed = step.deleted().stream()
+                .filter(topic -> next.trash().currentIds().containsKey(topic.id()))
+                .toList();
+        if (trashed.isEmpty()) {
+            library.onMetadataUpdate(step.delta(), step.image());
+            return;
+        }
+        var runtime = LibraryOffsets.runtime(library);
+        runtime.onMetadataUpdate(
+                new KRaftCoordinatorMetadataDelta(step.delta()), new KRaftCoordinatorMetadataImage(step.image()));
+        // What is left when nothing needs to move are the offsets of open transactions.
+        var _ = runtime.<Void>scheduleWriteAllOperation("clear-trashed-names", shard -> {
+            List<CoordinatorRecord> moves = moves(shard, next);
+            return moves.isEmpty() ? shard.onTopicsDeleted(trashed) : new CoordinatorResult<>(moves, false);
+        });
+        library.onMetadataUpdate(step.deletionsWithoutNamesOf(Set.copyOf(trashed)), step.image());
     }
 
     /// The partition is loaded anew, so another coordinator may have changed it.

@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,8 +210,9 @@ class OffsetsTest {
             server.metadata.removeTopic(Topic.GROUP_METADATA_TOPIC_NAME);
             server.metadata.addTopic(Topic.GROUP_METADATA_TOPIC_NAME, partitionCount);
 
-            // Then
-            assertThat(fetch(9, new OffsetFetchRequestTopics().setName("t").setPartitionIndexes(List.of(0))))
+            // Then, once the partition has loaded
+            var wanted = new OffsetFetchRequestTopics().setName("t").setPartitionIndexes(List.of(0));
+            assertThat(Awaitility.await().until(() -> fetch(9, wanted), offsets -> !offsets.isEmpty()))
                     .isEqualTo("t-0 -1 NONE");
         }
     }

@@ -27,7 +27,8 @@ class TrashedOffsetsTest {
     private static final String GROUP = "billing";
     private static final Uuid RENAMED = new Uuid(4, 4);
 
-    private final GroupNode node = new GroupNode().started();
+    private final FaultyLog log = new FaultyLog();
+    private final GroupNode node = new GroupNode(log, Map.of()).started();
     private final Uuid orders = node.addTopic("orders", 1).id();
 
     @AfterEach
@@ -124,6 +125,20 @@ class TrashedOffsetsTest {
         publish(restore(RENAMED, "orders-old"));
 
         assertThat(offsets()).isEqualTo(Map.of("orders", 7L, "orders-old", 42L));
+    }
+
+    /// A partition also misses the move if it finishes loading just after it.
+    @Test
+    void theyAreNotDeletedIfTheirPartitionMissedTheMove() {
+        commit("orders", 42);
+
+        log.failNext("maxMessageSizeBytes");
+        publish(trash(orders));
+        Awaitility.await().until(() -> !storedNames().contains("orders"));
+        publish(restore(orders, "orders"));
+
+        assertThat(log.waitsFor("maxMessageSizeBytes")).isFalse();
+        assertThat(offsets()).isEqualTo(Map.of("orders", 42L));
     }
 
     @Test
