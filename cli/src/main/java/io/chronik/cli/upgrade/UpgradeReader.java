@@ -4,6 +4,7 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
+import io.chronik.cli.output.Version;
 import io.chronik.metadata.MetadataVersions;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +39,10 @@ record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer
                 .forEach((node, config) -> {
                     try {
                         ConfigEntry release = AdminResults.await(config).get(RELEASE);
-                        if (release != null) releases.put(Integer.valueOf(node.name()), release.value());
+                        if (release != null && release.value() != null)
+                            releases.put(Integer.valueOf(node.name()), release.value());
                     } catch (Failure denied) {
-                        // The release is only shown. The decisions use the metadata versions, which need no ACL.
+                        // Finalizing depends only on the metadata versions, which need no ACL.
                     }
                 });
         return releases;
@@ -58,6 +60,6 @@ record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer
     }
 
     UpgradeStatus status(int targetVersion) {
-        return UpgradeStatus.of(members, progress, releases, targetVersion);
+        return UpgradeStatus.of(members, progress, releases, Version.text(), targetVersion);
     }
 }

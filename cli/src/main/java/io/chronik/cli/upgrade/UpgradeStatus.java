@@ -7,18 +7,20 @@ import io.chronik.cli.output.Fields;
 import io.chronik.cli.output.Table;
 import io.chronik.metadata.MetadataVersions;
 import java.io.PrintWriter;
+import java.lang.module.ModuleDescriptor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
-/// How far a cluster is on its way to a metadata version.
+/// How far a cluster is on its way to a release and its metadata version.
 ///
 /// @param state `not-started`, `in-progress`, `ready-to-finalize` or `finalized`
-/// @param restartOrder the running nodes that lack the target version. The controller is last, so that it moves
-///     only once.
+/// @param restartOrder the running nodes that lack the target version or, if that is finalized, the newest release.
+///     The controller is last, so that it moves only once.
 /// @param unknown the nodes that are down or do not respond, so that their release is not known
 /// @param enables what finalizing would enable, one line per version
 record UpgradeStatus(
@@ -39,8 +41,13 @@ record UpgradeStatus(
             @Nullable String release,
             @Nullable Range metadataVersions) {}
 
+    /// `ownRelease` is that of this command.
     static UpgradeStatus of(
-            ClusterNodes members, UpgradeProgress progress, Map<Integer, String> releases, int targetVersion) {
+            ClusterNodes members,
+            UpgradeProgress progress,
+            Map<Integer, String> releases,
+            String ownRelease,
+            int targetVersion) {
         List<NodeRelease> nodes = members.nodes().stream()
                 .map(node -> new NodeRelease(
                         node.id(),
@@ -48,7 +55,9 @@ record UpgradeStatus(
                         releases.get(node.id()),
                         progress.supported().get(node.id())))
                 .toList();
-        List<Integer> behind = progress.behind(targetVersion).stream()
+        boolean canRollBack = progress.finalized() < targetVersion;
+        List<Integer> outdated = canRollBack ? progress.behind(targetVersion) : onOlderRelease(releases, ownRelease);
+        List<Integer> behind = outdated.stream()
                 .sorted(Comparator.comparing(id -> id.equals(members.controller())))
                 .toList();
         List<Integer> unknown = nodes.stream()
@@ -59,13 +68,34 @@ record UpgradeStatus(
                 .mapToObj(version -> "version " + version + ": "
                         + MetadataVersions.features(version).orElse("see the nodes' changelog"))
                 .toList();
-        boolean canRollBack = progress.finalized() < targetVersion;
         String state;
-        if (!canRollBack) state = "finalized";
+        if (!canRollBack && behind.isEmpty()) state = "finalized";
         else if (behind.size() == nodes.size()) state = "not-started";
         else state = behind.isEmpty() && unknown.isEmpty() ? "ready-to-finalize" : "in-progress";
         return new UpgradeStatus(
                 state, progress.finalized(), targetVersion, canRollBack, nodes, behind, unknown, enables);
+    }
+
+    private static List<Integer> onOlderRelease(Map<Integer, String> releases, String ownRelease) {
+        return releases.entrySet().stream()
+                .filter(node -> Stream.concat(Stream.of(ownRelease), releases.values().stream())
+                        .anyMatch(other -> isOlder(node.getValue(), other)))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /// Commits have no order, and neither has a release that is `unknown`.
+    private static boolean isOlder(String release, String other) {
+        try {
+            return withoutCommit(release).compareTo(withoutCommit(other)) < 0;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static ModuleDescriptor.Version withoutCommit(String release) {
+        return ModuleDescriptor.Version.parse(release.replaceFirst("\\+.*", ""));
     }
 
     private static String nodeState(Node node, UpgradeProgress progress) {
@@ -92,7 +122,7 @@ record UpgradeStatus(
     }
 
     String nextStep() {
-        if (!canRollBack) return "nothing to finalize";
+        if (!canRollBack && restartOrder.isEmpty()) return "nothing to finalize";
         if (!unknown.isEmpty()) return "wait for " + UpgradeProgress.nodes(unknown) + " to come back";
         if (restartOrder.isEmpty()) return "chronik cluster upgrade finalize";
         List<Integer> later = restartOrder.subList(1, restartOrder.size());

@@ -15,6 +15,8 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Three nodes go from a release with metadata version 3 to one with version 5. Node 1 is the controller.
 class UpgradeStatusTest {
@@ -33,7 +35,7 @@ class UpgradeStatusTest {
     }
 
     private static UpgradeStatus status(int finalized, int... newest) {
-        return UpgradeStatus.of(MEMBERS, progress(finalized, newest), Map.of(), NEW);
+        return UpgradeStatus.of(MEMBERS, progress(finalized, newest), Map.of(), "0.2.0", NEW);
     }
 
     private static RestartCheck check(UpgradeStatus status, List<Node> replicas, List<Node> isr) {
@@ -48,6 +50,24 @@ class UpgradeStatusTest {
 
         assertThat(status.state()).isEqualTo("not-started");
         assertThat(status.nextStep()).isEqualTo("restart node 2 with the new release, later nodes 3, 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0.2.0   | 0.1.0-SNAPSHOT | 0.1.0-SNAPSHOT | not-started | restart node 2
+            0.2.0   | 0.2.0-SNAPSHOT | 0.2.0+a1       | in-progress | restart node 3
+            0.9.0   | 0.9.0+ff       | 0.10.0+a1      | in-progress | restart node 3
+            0.2.0   | 0.2.0+ff       | 0.2.0+a1       | finalized   | nothing to finalize
+            unknown | unknown        | 0.2.0          | finalized   | nothing to finalize
+            """)
+    void withoutANewMetadataVersionTheReleasesDecide(
+            String command, String others, String second, String state, String next) {
+        var releases = Map.of(1, others, 2, second, 3, others);
+
+        UpgradeStatus status = UpgradeStatus.of(MEMBERS, progress(NEW, NEW, NEW, NEW), releases, command, NEW);
+
+        assertThat(status.state()).isEqualTo(state);
+        assertThat(status.nextStep()).startsWith(next);
     }
 
     @Test

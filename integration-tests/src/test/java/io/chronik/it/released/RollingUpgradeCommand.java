@@ -119,20 +119,14 @@ public final class RollingUpgradeCommand {
         report("the old cluster requires TLS, SASL and ACLs");
     }
 
-    /// In the order that the check gives, which lists only the nodes that lack a metadata version.
+    /// In the order that the check gives.
     private void upgrade(ExactlyOnceLoad load) throws IOException {
-        List<Integer> order = needsFinalizing
-                ? check().at("/upgrade/restartOrder")
-                        .valueStream()
-                        .map(JsonNode::asInt)
-                        .toList()
-                : cluster.ids();
-        for (int id : order) restart(id, newBuild, load);
-        assertState("ready-to-finalize");
+        for (JsonNode id : check().at("/upgrade/restartOrder")) restart(id.asInt(), newBuild, load);
+        assertState(needsFinalizing ? "ready-to-finalize" : "finalized");
     }
 
-    private void assertState(String unlessFinalized) throws IOException {
-        assertThat(check().at("/upgrade/state").asText()).isEqualTo(needsFinalizing ? unlessFinalized : "finalized");
+    private void assertState(String expected) throws IOException {
+        assertThat(check().at("/upgrade/state").asText()).isEqualTo(expected);
     }
 
     private void restart(int id, Path build, ExactlyOnceLoad load) throws IOException {
