@@ -101,7 +101,7 @@ class CopiesClusterTest {
         assertThat(fromLog.stats().parquetRecords()).isZero();
 
         // When
-        enable("orders", true);
+        set("orders", ParquetCopies.ENABLE, "true");
 
         // Then
         Answer copied = assertCopied("orders");
@@ -125,7 +125,7 @@ class CopiesClusterTest {
         assertThat(query("orders").rows()).isEqualTo(consumed("orders"));
         assertCopied("orders");
 
-        enable("orders", false);
+        set("orders", ParquetCopies.ENABLE, "false");
         assertNoCopiesRemain();
     }
 
@@ -135,19 +135,12 @@ class CopiesClusterTest {
         cluster.createTopic(
                 "prices",
                 2,
-                Map.of(
-                        ParquetCopies.ENABLE,
-                        "true",
-                        "cleanup.policy",
-                        "compact",
-                        "max.compaction.lag.ms",
-                        "1",
-                        "min.compaction.lag.ms",
-                        "0"));
+                Map.of(ParquetCopies.ENABLE, "true", "max.compaction.lag.ms", "1", "min.compaction.lag.ms", "0"));
         produce("prices", 0, 60);
         assertCopied("prices");
 
         // When
+        set("prices", "cleanup.policy", "compact");
         eventually(() -> {
             for (int id = 1; id <= NODES; id++)
                 cluster.context(id).cluster().replicas().maintenance().compact();
@@ -227,9 +220,8 @@ class CopiesClusterTest {
         });
     }
 
-    private void enable(String topic, boolean isEnabled) {
-        var change = new AlterConfigOp(
-                new ConfigEntry(ParquetCopies.ENABLE, String.valueOf(isEnabled)), AlterConfigOp.OpType.SET);
+    private void set(String topic, String setting, String value) {
+        var change = new AlterConfigOp(new ConfigEntry(setting, value), AlterConfigOp.OpType.SET);
         await(cluster.admin()
                 .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change)))
                 .all());
