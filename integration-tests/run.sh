@@ -13,7 +13,7 @@ set -uo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
 usual='node | tools | files | fault | crash | cluster | chaos'
-nightly=0 tags='' excluded='nightly | ecosystem' classes=() filters=()
+nightly=0 at_once=3 tags='' excluded='nightly | ecosystem' classes=() filters=()
 
 # Prints a pattern for each test that docs/guarantees.md names. A class whose tests depend on their order runs whole.
 guarantees() {
@@ -29,7 +29,7 @@ for arg in "$@"; do
     --nightly) nightly=1 excluded=ecosystem ;;
     --nightly=*) nightly=${arg#*=} excluded=ecosystem ;;
     guarantees) filters=("--include-methodname=.*\.($(guarantees))") ;;
-    rest) filters=("--exclude-methodname=.*\.($(guarantees))") ;;
+    rest) at_once=4 filters=("--exclude-methodname=.*\.($(guarantees))") ;;
     node | tools | files | fault | crash | cluster | chaos) tags+=" | $arg" ;;
     ecosystem) tags+=" | $arg" excluded=nightly ;;
     nightly) tags+=" | $arg" excluded=$usual ;;
@@ -67,7 +67,7 @@ slowest() {
     awk '{ took[$2] += $1 } END { for (name in took) printf "%5d s  %s\n", took[name], name }' | sort -rn | head -n 15
 }
 
-# The tests mostly wait for starts, elections and timeouts, so three classes run at once, in their @Order. Classes that
+# The tests mostly wait for starts, elections and timeouts, so several classes run at once, in their @Order. Classes that
 # measure time are @Isolated, and run alone at the end.
 parallel=junit.jupiter.execution.parallel
 settings=(
@@ -75,7 +75,7 @@ settings=(
   "$parallel.mode.classes.default=concurrent"
   "$parallel.config.executor-service=worker_thread_pool"
   "$parallel.config.strategy=fixed"
-  "$parallel.config.fixed.parallelism=3"
+  "$parallel.config.fixed.parallelism=$at_once"
   "junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer\$OrderAnnotation"
 )
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.it.node.Command;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs the tests of `console/browser`, which start a cluster of the distribution and use it through Chromium.
 @Tag("cluster")
-@Isolated // It takes both processors.
+@Order(1) // The longest, so it starts beside those that mostly wait.
 class ConsoleBrowserTest {
     @Test
     void everyPageWorksInABrowser() {
