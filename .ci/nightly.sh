@@ -9,7 +9,8 @@ nightly_stage() {
   case $1 in
     ecosystem) integration-tests/run.sh ecosystem ;;
     upgrade) one_test integration-tests/upgrade.sh af6ff0d && one_test integration-tests/upgrade.sh 56d5fe4 ;;
-    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds}="$(scaled 20000)" -Dsim.{trash,recovery}.seeds="$(scaled 1000)" ;;
+    # Fewer seeds than the minimum would not reach all cases, which the tests check.
+    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds}="$(scaled 20000 200)" -Dsim.{trash,recovery}.seeds="$(scaled 1000 50)" ;;
     fuzz)
       fuzz "$(all_modules | grep -vxE 'simulator|metadata|sql|search')" 100 && fuzz 'metadata sql search' 25
       ;;
@@ -29,9 +30,9 @@ nightly_stage() {
   esac
 }
 
-# Prints $1 times the scale factor, and at least 1.
+# Prints $1 times the scale factor, and at least $2, or 1.
 scaled() {
-  awk "BEGIN { n = int($1 * $scale + 0.5); printf \"%.0f\", n ? n : 1 }"
+  awk "BEGIN { n = int($1 * $scale + 0.5); printf \"%.0f\", (n < ${2:-1} ? ${2:-1} : n) }"
 }
 
 # fuzz MODULES TIMES
