@@ -5,8 +5,10 @@ import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Terminal;
 import io.chronik.cli.output.Version;
 import java.io.PrintWriter;
+import java.text.DecimalFormatSymbols;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,7 +62,17 @@ public final class Chronik implements Callable<Integer> {
         }
     }
 
+    /// Kafka's libraries format the names of metadata snapshots in the default locale, and cannot read other digits.
+    private static void useAsciiDigits() {
+        Locale locale = Locale.getDefault(Locale.Category.FORMAT);
+        // English is not looked up, because that would load the locale data at each start.
+        if (locale.getLanguage().equals("en") && !locale.hasExtensions()) return;
+        if (DecimalFormatSymbols.getInstance(locale).getZeroDigit() != '0')
+            Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+    }
+
     private static void execute(String[] args) {
+        useAsciiDigits();
         prepare(args);
         PrintWriter out = Terminal.OUT.writer();
         PrintWriter err = Terminal.ERR.writer();

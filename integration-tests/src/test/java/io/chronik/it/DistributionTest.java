@@ -234,6 +234,16 @@ class DistributionTest {
         }
     }
 
+    @Test
+    void aNodeStartsInALocaleWithOtherDigits() {
+        try (NodeProcess node = node(home(), "arabic")
+                .environment("CHRONIK_OPTS", "-Duser.language=ar -Duser.country=EG")
+                .start()) {
+            assertThat(node.dataDir().resolve("metadata/__cluster_metadata-0"))
+                    .isDirectoryContaining("regex:.*/0+-0+\\.checkpoint");
+        }
+    }
+
     /// As under systemd or cron. The shell spells the name, because this JVM may have no locale either.
     @Test
     void textBeyondAsciiReachesACommandWithoutALocale() {
