@@ -8,6 +8,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.net.TestPorts;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,7 +99,11 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void start(int id) {
-        running.put(id, Node.start(requireNonNull(configs.get(id)), fatal::add));
+        start(id, Features.discover());
+    }
+
+    public void start(int id, Features features) {
+        running.put(id, Node.start(requireNonNull(configs.get(id)), features, fatal::add, UnaryOperator.identity()));
     }
 
     public void stop(int id) {

@@ -89,7 +89,7 @@ public final class SqlFeature implements Feature {
         return new GuardedQueries(queries, guard());
     }
 
-    private FeatureGuard guard() {
+    FeatureGuard guard() {
         return cluster().node().guard();
     }
 

@@ -139,6 +139,8 @@ public final class ClusterSource implements TopicSource {
         var request = new DescribeClusterRequest.Builder(TimeLimits.EXTENSION.request(limits));
         var response =
                 connections.send(leader, request, DescribeClusterResponse.class).data();
+        // SQL has failed on the leader, which still serves the records.
+        if (response.errorCode() == Errors.UNKNOWN_SERVER_ERROR.code()) return limits.ranges();
         NodeClient.check(response.errorCode(), response.errorMessage(), "the topic " + limits.topic());
         // A node of an older release does not know the request.
         return TimeLimits.EXTENSION

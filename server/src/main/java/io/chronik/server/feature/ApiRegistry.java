@@ -58,6 +58,11 @@ public final class ApiRegistry {
         return new ApiRegistry(table, all, feature);
     }
 
+    /// For handlers that use none of their feature's state. Other nodes can go on using them if it is disabled here.
+    public ApiRegistry stateless() {
+        return guard.isOptional() ? guardedBy(new FeatureGuard(guard.name())) : this;
+    }
+
     /// Serves the API that `authorization` names on the client listeners. `handler` sees only the parts of a request
     /// that the client is authorized for.
     public void add(ApiAuthorization<?, ?> authorization, ApiHandler handler) {

@@ -44,6 +44,7 @@ public final class ParquetCopies {
     public void install(ClusterContext cluster) {
         Extensions.serve(cluster, CopiesRequest.TAG, () -> new CopiesService(cluster, copies::ifBuilt));
         cluster.apis()
+                .stateless()
                 .addInterBrokerExtension(
                         PEER_TAG,
                         request -> request.offLoop(request.guarded(() -> ClusterLeadership.respond(cluster, request))));
