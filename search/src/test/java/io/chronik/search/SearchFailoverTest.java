@@ -4,9 +4,14 @@ import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.server.memory.ChildMemory;
+import io.chronik.server.memory.ProcessBudget.Child;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,11 +45,23 @@ class SearchFailoverTest {
             assertThat(cluster.child(other)).isEmpty();
 
             // When a child is killed, no search fails, not even on its own node.
-            cluster.child(first).orElseThrow().destroyForcibly();
+            ProcessHandle killed = cluster.child(first).orElseThrow();
+            killed.destroyForcibly();
+            // Its memory stays reserved until its successor runs.
+            ChildMemory memory = cluster.nodes.context(first).cluster().memory().children();
+            Set<Long> reserved = ConcurrentHashMap.newKeySet();
+            var restarted = CompletableFuture.runAsync(
+                    () -> eventually(() -> {
+                        reserved.add(memory.reservedBytes(Child.SEARCH));
+                        assertThat(cluster.child(first).orElseThrow()).isNotEqualTo(killed);
+                    }),
+                    Thread::startVirtualThread);
             assertComplete(cluster, first, other);
             produce(cluster);
             eventually(() -> assertThat(cluster.http(other).copies("events"))
                     .containsExactly(first + ":READY:200", second + ":READY:200"));
+            restarted.join();
+            assertThat(reserved).doesNotContain(0L);
 
             // When the other copy's node stops, the restarted child serves all searches.
             cluster.nodes.stop(second);
@@ -57,6 +74,7 @@ class SearchFailoverTest {
             cluster.set("events", "chronik.search.enable", "false");
             eventually(() -> assertThat(cluster.searchDirectory(first)).doesNotExist());
             assertThat(cluster.child(first)).isEmpty();
+            eventually(() -> assertThat(memory.reservedBytes(Child.SEARCH)).isZero());
             assertThat(cluster.searchDirectory(second)).exists();
             cluster.nodes.start(second);
             eventually(() -> assertThat(cluster.searchDirectory(second)).doesNotExist());

@@ -8,9 +8,11 @@ import io.chronik.search.protocol.SearchCall;
 import io.chronik.search.query.Searches;
 import io.chronik.server.child.ChildServer;
 import io.chronik.server.child.ClusterAccess;
+import io.chronik.server.startup.CodecLibraries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -32,13 +34,18 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
         searches = new Searches(indexes, InstantSource.system());
     }
 
+    /// The arguments are the directory of the indexes, and the node's temporary directory.
     public static void main(String[] arguments) {
         // Each index has a virtual thread, so this is how many cores indexing can use, apart from merges.
         int cores = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
         System.setProperty("jdk.virtualThreadScheduler.parallelism", Integer.toString(cores));
         // Lucene announces its use of the Vector API on standard error, which the node would log as warnings.
         Logger.getLogger("").setLevel(Level.SEVERE);
-        ChildServer.serve(SearchCall.PROTOCOL, () -> new SearchChild(Path.of(arguments[0])));
+        ChildServer.serve(SearchCall.PROTOCOL, () -> {
+            // Now, because a codec that fails to unpack at its first batch would end all indexes.
+            CodecLibraries.load(List.of(Path.of(System.getProperty("java.io.tmpdir")), Path.of(arguments[1])));
+            return new SearchChild(Path.of(arguments[0]));
+        });
     }
 
     @Override

@@ -173,7 +173,7 @@ final class LocalIndexes implements AutoCloseable {
     List<String> findings() {
         int count = failures;
         return count > HEALTHY_RESTARTS
-                ? List.of("The search process was restarted " + count + " times in a row. The last time, " + lastFailure
+                ? List.of("The search process has failed " + count + " times in a row. The last time, " + lastFailure
                         + ".")
                 : states.findings(nowMs());
     }

@@ -1,6 +1,7 @@
 package io.chronik.search.node;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.search.IndexStatus;
@@ -34,15 +35,20 @@ final class SearchProcess implements AutoCloseable {
 
     private final SearchSettings settings;
     private final ChildGroup children;
+    private final FeatureGuard guard;
     private final Runnable onEnded;
     private final AtomicLong starts = new AtomicLong();
     private volatile @Nullable ChildProcess<SearchCall, SearchResponse> child;
     private volatile CompletableFuture<String> ended = CompletableFuture.completedFuture("");
     private boolean isClosed;
 
+    /// Kept across restarts. Otherwise queries could take it, and search would wait for them.
+    private volatile @Nullable Reservation memory;
+
     /// @param onEnded must not block
     SearchProcess(SearchSettings settings, FeatureGuard guard, Runnable onEnded) {
         this.settings = settings;
+        this.guard = guard;
         this.onEnded = onEnded;
         children = new ChildGroup(settings.directory(), guard);
     }
@@ -68,23 +74,31 @@ final class SearchProcess implements AutoCloseable {
     private ChildProcess<SearchCall, SearchResponse> running() throws IOException {
         var current = child;
         if (current != null) return current;
-        Reservation memory = settings.reserveMemory();
+        return start(requireNonNullElseGet(memory, this::reserve));
+    }
+
+    private Reservation reserve() {
         try {
-            return start();
-        } finally {
-            // If no child has started, this is the end of the previous one.
-            var _ = ended.thenRun(memory::close);
+            return settings.reserveMemory();
+        } catch (Failure e) {
+            guard.onUnavailable(String.valueOf(e.getMessage()));
+            throw e;
         }
     }
 
-    private synchronized ChildProcess<SearchCall, SearchResponse> start() throws IOException {
-        if (isClosed) throw new IOException("the node is shutting down");
+    private synchronized ChildProcess<SearchCall, SearchResponse> start(Reservation reserved) throws IOException {
+        if (isClosed) {
+            reserved.close();
+            throw new IOException("the node is shutting down");
+        }
+        memory = reserved;
         ChildLaunch launch = settings.launch();
         children.claim();
         // A child that was killed leaves its temporary files behind.
         Utils.delete(launch.directory().toFile());
         var current = children.start(launch, SearchCall.PROTOCOL);
         child = current;
+        reserved.onStarted(current.pid(), current::kill);
         starts.incrementAndGet();
         ended = current.ended();
         var _ = ended.thenRun(onEnded);
@@ -137,9 +151,18 @@ final class SearchProcess implements AutoCloseable {
 
     /// Ends the child, and deletes all indexes.
     void remove() throws IOException {
-        stop();
+        release();
         children.claim();
         Utils.delete(settings.directory().toFile());
+    }
+
+    private void release() {
+        stop();
+        Reservation held = memory;
+        memory = null;
+        if (held != null) {
+            var _ = ended.thenRun(held::close);
+        }
     }
 
     private void stop() {
@@ -164,6 +187,6 @@ final class SearchProcess implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        stop();
+        release();
     }
 }

@@ -115,7 +115,11 @@ public final class SearchSettings {
                 memory.budget().searchHeapBytes(),
                 settings.number("chronik.search.nice"),
                 hasVectorApi ? List.of("--add-modules", "jdk.incubator.vector") : List.of(),
-                List.of(directory().resolve("indexes").toString()),
+                List.of(
+                        directory().resolve("indexes").toString(),
+                        Path.of(System.getProperty("java.io.tmpdir"))
+                                .toAbsolutePath()
+                                .toString()),
                 directory().resolve("tmp"));
     }
 

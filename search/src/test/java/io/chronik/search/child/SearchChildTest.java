@@ -107,7 +107,7 @@ class SearchChildTest {
                 128 << 20,
                 0,
                 List.of("-XX:TieredStopAtLevel=1"),
-                List.of(home.toString()),
+                List.of(home.toString(), home.toString()),
                 home);
         return new ChildGroup(home, new FeatureGuard("search")).start(launch, SearchCall.PROTOCOL);
     }

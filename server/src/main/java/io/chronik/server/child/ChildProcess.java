@@ -7,6 +7,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.extension.RecordCodec;
 import io.chronik.server.isolation.Causes;
 import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.server.memory.ResidentMemory;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -124,17 +125,9 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
         return ended.copy();
     }
 
-    /// The resident memory that is not backed by files. Empty after the end, and on other systems than Linux.
+    /// See [ResidentMemory#bytesOf].
     public OptionalLong residentBytes() {
-        try {
-            for (String line : Files.readAllLines(Path.of("/proc/" + pid() + "/status"))) {
-                if (line.startsWith("RssAnon:"))
-                    return OptionalLong.of(Long.parseLong(line.replaceAll("\\D", "")) << 10);
-            }
-        } catch (IOException _) {
-            // The result says so.
-        }
-        return OptionalLong.empty();
+        return ResidentMemory.bytesOf(pid());
     }
 
     /// Ends the process at once. Pending requests fail with `reason`, a clause.
@@ -209,6 +202,7 @@ public final class ChildProcess<Q, A> implements AutoCloseable {
                 guard.disable(frame.text());
                 kill("it cannot run: " + frame.text());
             }
+            case UNAVAILABLE -> kill(cannotStart(frame.text(), guard));
             case STOP -> writer.execute(this::closeInput);
         }
     }

@@ -96,7 +96,7 @@ public final class ChildServer<Q, A> {
             case START -> start(factory);
             case MESSAGE -> send(respond(frame));
             case STOP -> stop();
-            case LOCK, FAILURE, BROKEN -> throw new IllegalStateException("unexpected " + frame.kind());
+            case LOCK, FAILURE, BROKEN, UNAVAILABLE -> throw new IllegalStateException("unexpected " + frame.kind());
         }
     }
 
@@ -141,7 +141,9 @@ public final class ChildServer<Q, A> {
 
     private void report(String what, Throwable failure) {
         LoggerFactory.getLogger(ChildServer.class).error(what, failure);
-        if (Causes.isLinkage(failure)) send(Frame.of(Frame.Kind.BROKEN, Causes.describe(failure)));
+        if (!Causes.isLinkage(failure)) return;
+        Frame.Kind kind = Causes.mayPass(failure) ? Frame.Kind.UNAVAILABLE : Frame.Kind.BROKEN;
+        send(Frame.of(kind, Causes.describe(failure)));
     }
 
     private synchronized void send(Frame response) {

@@ -25,6 +25,8 @@ record Frame(long id, Kind kind, byte[] body) {
         FAILURE,
         /// The child has met a linkage error.
         BROKEN,
+        /// The same, but another child may not meet it.
+        UNAVAILABLE,
         /// The node asks for a clean stop, and the child confirms it.
         STOP
     }

@@ -1,5 +1,6 @@
 package io.chronik.server.isolation;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -19,6 +20,12 @@ public final class Causes {
     public static boolean isLinkage(Throwable failure) {
         return chain(failure)
                 .anyMatch(each -> each instanceof LinkageError || each instanceof ServiceConfigurationError);
+    }
+
+    /// Whether a new JVM may not meet this linkage error. Libraries that unpack native code fail so on a full disk.
+    public static boolean mayPass(Throwable failure) {
+        Throwable root = chain(failure).toList().getLast();
+        return root instanceof IOException || root instanceof ExceptionInInitializerError;
     }
 
     /// One line with the root cause.

@@ -9,21 +9,28 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Hands out the children's part of a [ProcessBudget] in the order of arrival, and ends idle children to make room.
+/// A child for which that part is too small borrows unused memory, and is killed when the others need it.
 /// Thread-safe. Callbacks run under its monitor, so they must neither block nor lock.
 public final class ChildMemory {
     private static final Logger LOG = LoggerFactory.getLogger(ChildMemory.class);
     private static final long MAX_WAIT_MS = 30_000;
+    private static final long LOAN_CHECK_INTERVAL_MS = 25;
 
     private final ProcessBudget budget;
+    private final LongFunction<OptionalLong> residentBytes;
     private final List<Reservation> granted = new ArrayList<>();
 
     /// At most the concurrent queries, the Parquet writer and the search process.
@@ -31,7 +38,9 @@ public final class ChildMemory {
 
     private boolean hasWarned;
 
-    ChildMemory(ProcessBudget budget) {
+    /// `residentBytes` measures the process with a pid.
+    ChildMemory(ProcessBudget budget, LongFunction<OptionalLong> residentBytes) {
+        this.residentBytes = residentBytes;
         this.budget = budget;
         warnOfOvercommit();
     }
@@ -81,7 +90,10 @@ public final class ChildMemory {
     }
 
     synchronized Optional<String> overcommit() {
-        return budget.overcommit(shares());
+        return budget.overcommit(granted.stream()
+                .filter(each -> !each.isLoan)
+                .map(Reservation::share)
+                .toList());
     }
 
     private void admit() {
@@ -93,15 +105,47 @@ public final class ChildMemory {
                 return;
             }
             Reservation next = waiting.remove();
-            if (admission == Admission.REJECT) {
+            long sizeBytes = budget.sizeBytes(child, shares());
+            next.isLoan = admission == Admission.BORROW;
+            if (next.isLoan && unusedBytes() < sizeBytes) {
                 next.decided.completeExceptionally(new Failure(shortage(child)));
             } else {
-                next.sizeBytes = budget.sizeBytes(child, shares());
+                next.sizeBytes = sizeBytes;
                 granted.add(next);
+                if (next.isLoan)
+                    Thread.ofPlatform().daemon().name("chronik-memory-loan").start(() -> watch(next));
                 warnOfOvercommit();
                 next.decided.complete(true);
             }
         }
+    }
+
+    /// Nothing is unused where memory cannot be measured.
+    private long unusedBytes() {
+        long usedBytes = residentBytes.apply(ProcessHandle.current().pid()).orElse(budget.totalBytes());
+        for (Reservation each : granted) {
+            if (each.process != null)
+                usedBytes += residentBytes.apply(each.process.pid()).orElse(0);
+        }
+        return budget.unusedBytes(usedBytes);
+    }
+
+    private void watch(Reservation loan) {
+        while (check(loan)) LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOAN_CHECK_INTERVAL_MS));
+    }
+
+    /// Returns false once the loan is closed. The newest loan is taken back first.
+    private synchronized boolean check(Reservation loan) {
+        if (!granted.contains(loan)) return false;
+        boolean isNewest =
+                granted.stream().filter(each -> each.isLoan).toList().getLast().equals(loan);
+        if (isNewest && loan.process != null && unusedBytes() < 0) {
+            loan.process
+                    .kill()
+                    .accept("the node and its child processes had used up the memory budget of "
+                            + (budget.totalBytes() >> 20) + " MiB (" + ProcessBudget.TOTAL + ")");
+        }
+        return true;
     }
 
     /// Ends one child at a time. An idle child of the same kind and size is left for its owner to reuse.
@@ -126,10 +170,10 @@ public final class ChildMemory {
     }
 
     private List<Share> shares() {
-        return granted.stream()
-                .map(each -> new Share(each.child, each.sizeBytes))
-                .toList();
+        return granted.stream().map(Reservation::share).toList();
     }
+
+    private record Started(long pid, Consumer<String> kill) {}
 
     /// The memory of one child, or its place in the queue.
     public final class Reservation implements AutoCloseable {
@@ -137,7 +181,9 @@ public final class ChildMemory {
         private final CompletableFuture<Boolean> decided = new CompletableFuture<>();
         private volatile long sizeBytes;
         private @Nullable Runnable endIdleChild;
+        private @Nullable Started process;
         private boolean isEvicted;
+        private boolean isLoan;
 
         private Reservation(Child child) {
             this.child = child;
@@ -151,6 +197,17 @@ public final class ChildMemory {
         /// 0 until it is granted.
         public long sizeBytes() {
             return sizeBytes;
+        }
+
+        private Share share() {
+            return new Share(child, sizeBytes);
+        }
+
+        /// Names the process that uses this memory. `kill` gets the reason as a clause.
+        public void onStarted(long pid, Consumer<String> kill) {
+            synchronized (ChildMemory.this) {
+                process = new Started(pid, kill);
+            }
         }
 
         /// Until [#resume], `endChild` is called if another child needs the memory.

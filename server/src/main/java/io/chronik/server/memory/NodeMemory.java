@@ -59,7 +59,7 @@ public final class NodeMemory implements ImageListener {
             if (!MetadataCosts.KINDS.contains(kind))
                 pools.put(kind, new MemoryPool(limits.of(kind, image), limits.onRejected()));
         }
-        children = new Lazy<>(() -> new ChildMemory(BudgetInputs.read(heapBytes, properties)));
+        children = new Lazy<>(() -> new ChildMemory(BudgetInputs.read(heapBytes, properties), ResidentMemory::bytesOf));
         // Settings that overcommit the memory are logged at the start.
         if (!Collections.disjoint(properties.keySet(), BUDGET_SETTINGS)) {
             var _ = children.get();

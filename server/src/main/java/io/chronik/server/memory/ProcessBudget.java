@@ -55,7 +55,8 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
     enum Admission {
         START,
         WAIT,
-        REJECT
+        /// Waiting would not help. The child can run only in memory that others do not use at the moment.
+        BORROW
     }
 
     public long nodeBytes() {
@@ -98,7 +99,12 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
             if (!runsBeside) return Admission.WAIT;
         }
         boolean isSizeSet = (child == Child.SEARCH ? explicit.searchHeapBytes : explicit.sqlBytes) > 0;
-        return isCountSet || isSizeSet ? Admission.START : Admission.REJECT;
+        return isCountSet || isSizeSet ? Admission.START : Admission.BORROW;
+    }
+
+    /// What is left while the node and its children really use `usedBytes`. It is negative near the limit.
+    long unusedBytes(long usedBytes) {
+        return totalBytes - TOOLS_BYTES - usedBytes;
     }
 
     /// Why `child` cannot start now, as a clause.
@@ -126,7 +132,7 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
         long neededBytes = Math.max(sum(running), sum(demanded) + queries * sizeBytes(Child.QUERY, demanded));
         if (neededBytes <= childrenBytes()) return Optional.empty();
         return Optional.of(budget + nodeShare() + ", and child processes can take " + mib(neededBytes)
-                + "; add memory, or lower " + String.join(" or ", settings));
+                + "; add memory, or lower or remove " + String.join(" or ", settings));
     }
 
     /// Makes room for two processes if it can, so that a query does not wait for the Parquet writer.

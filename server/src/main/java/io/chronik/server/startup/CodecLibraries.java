@@ -19,7 +19,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 /// Loads the compression libraries. Snappy and zstd extract a native library into a directory and run it from
 /// there. If that directory is read-only or mounted `noexec`, they fail permanently at the first batch. So a node
 /// tests all codecs before it accepts data. (gzip comes with the JDK, and lz4 falls back to Java.)
-final class CodecLibraries {
+public final class CodecLibraries {
     private static final String ZSTD_FOLDER = "ZstdTempFolder";
     private static final String SNAPPY_FOLDER = "org.xerial.snappy.tempdir";
     private static final String SNAPPY_PATH = "org.xerial.snappy.lib.path";
@@ -34,7 +34,7 @@ final class CodecLibraries {
     /// afterwards. What an operator has set for a library stays.
     ///
     /// @throws StartFailure when there is none, or a codec does not work
-    static synchronized void load(List<Path> places) {
+    public static synchronized void load(List<Path> places) {
         if (loaded) return;
         Path folder = firstThatRuns(places)
                 .orElseThrow(

@@ -39,6 +39,7 @@ class ChildProcessTest {
                 case "hang" -> new CompletableFuture<Text>().join();
                 case "fail" -> throw new Failure("it cannot be done");
                 case "unlinked" -> throw new Failure("wrapped", new NoClassDefFoundError("org/Engine"));
+                case "full" -> throw new ExceptionInInitializerError("No space left on device");
                 case "hog" -> new Text("y".repeat(200 << 20));
                 case "environment" -> new Text(String.join(" ", System.getenv().keySet()));
                 default -> {
@@ -91,6 +92,19 @@ class ChildProcessTest {
     void aChildThatRunsOutOfHeapEndsAndSaysSo() {
         try (var child = start()) {
             assertThatThrownBy(child.send(new Text("hog"))::join).hasMessageContaining(ChildProcess.OUT_OF_HEAP);
+        }
+    }
+
+    @Test
+    void aLibraryThatCouldNotBeUnpackedCostsOnlyThatChild() {
+        try (var child = start()) {
+            assertThatThrownBy(child.send(new Text("full"))::join).hasMessageContaining("No space");
+            assertThat(child.ended().join()).contains("No space");
+            assertThat(guard.finding().orElseThrow()).contains("No space");
+        }
+        try (var next = start()) {
+            next.send(new Text("environment")).join();
+            assertThat(guard.finding()).isEmpty();
         }
     }
 

@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.memory.ChildMemory.Reservation;
 import io.chronik.server.memory.ProcessBudget.Explicit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ChildMemoryTest {
     /// Two children fill it.
-    private final ChildMemory memory = new ChildMemory(ProcessBudgetTest.container(2048, Explicit.NONE));
+    private final ChildMemory memory =
+            new ChildMemory(ProcessBudgetTest.container(2048, Explicit.NONE), _ -> OptionalLong.empty());
 
     private final Reservation first = memory.reserve(QUERY);
     private final Reservation second = memory.reserve(QUERY);
@@ -78,8 +83,34 @@ class ChildMemoryTest {
     }
 
     @Test
+    void aChildWithoutAShareBorrowsUnusedMemoryUntilTheOthersNeedIt() {
+        // Given a search process that has all that the node leaves
+        AtomicLong bytesOfEach = new AtomicLong(200L << 20);
+        ChildMemory small = new ChildMemory(
+                ProcessBudgetTest.container(1024, Explicit.NONE), _ -> OptionalLong.of(bytesOfEach.get()));
+        small.reserve(SEARCH).onStarted(1, ended::add);
+        CompletableFuture<Long> killedAt = new CompletableFuture<>();
+
+        try (Reservation query = small.reserve(QUERY)) {
+            query.onStarted(2, _ -> killedAt.complete(3 * bytesOfEach.get() >> 20));
+            assertThat(small.overcommit()).isEmpty();
+            try (Reservation copier = small.request(COPIER)) {
+                assertThat(copier.decided()).isNotDone();
+            }
+
+            // When
+            bytesOfEach.set(320L << 20);
+
+            // Then
+            assertThat(killedAt).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(960L);
+        }
+        assertThat(ended).isEmpty();
+    }
+
+    @Test
     void aChildThatCanNeverFitIsRejectedAtOnce() {
-        ChildMemory small = new ChildMemory(ProcessBudgetTest.container(512, Explicit.NONE));
+        ChildMemory small =
+                new ChildMemory(ProcessBudgetTest.container(512, Explicit.NONE), _ -> OptionalLong.of(200L << 20));
 
         assertThat(small.request(QUERY).decided()).isCompletedExceptionally();
         assertThatThrownBy(() -> small.reserve(COPIER))

@@ -46,6 +46,10 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     }
 
     void watch(Runnable onEnded) {
+        memory.onStarted(child.pid(), reason -> {
+            exceededMemory = true;
+            kill(reason);
+        });
         Thread.ofPlatform().daemon().name("chronik-sql-memory").start(() -> {
             while (!ended.isDone()) {
                 if (residentBytes() > limitBytes) {
