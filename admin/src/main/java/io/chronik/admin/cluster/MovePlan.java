@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -32,23 +34,45 @@ public record MovePlan(
     private static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-    /// `targets` are the nodes that may get replicas; `node` is never among them.
-    public static MovePlan away(int node, Collection<TopicDescription> topics, Collection<Node> targets) {
+    /// `targets` are the nodes that may get replicas; `node` is never among them. A partition that is
+    /// `moving` lists its old and its new replicas, of which only the new ones count.
+    public static MovePlan away(
+            int node,
+            Collection<TopicDescription> topics,
+            Collection<Node> targets,
+            Map<TopicPartition, PartitionReassignment> moving) {
         MovePlan plan = new MovePlan(node, new TreeMap<>(BY_NAME), new TreeMap<>(BY_NAME), new HashMap<>());
         Map<Integer, Integer> load = new HashMap<>(ReplicaCounts.of(topics).replicas());
         for (TopicDescription topic : topics) {
             for (TopicPartitionInfo partition : topic.partitions()) {
                 if (ReplicaCounts.ids(partition.replicas()).contains(node)) {
-                    plan.add(new TopicPartition(topic.name(), partition.partition()), partition, targets, load);
+                    TopicPartition id = new TopicPartition(topic.name(), partition.partition());
+                    PartitionReassignment move = moving.get(id);
+                    plan.add(id, move == null ? partition : after(move, partition), targets, load);
                 }
             }
         }
         return plan;
     }
 
+    private static TopicPartitionInfo after(PartitionReassignment move, TopicPartitionInfo partition) {
+        // The move began after the partition was described, or was cancelled before.
+        if (!ReplicaCounts.ids(partition.replicas()).containsAll(move.replicas())) return partition;
+        Predicate<Node> stays = replica -> !move.removingReplicas().contains(replica.id());
+        return new TopicPartitionInfo(
+                partition.partition(),
+                partition.leader(),
+                partition.replicas().stream().filter(stays).toList(),
+                partition.isr().stream().filter(stays).toList());
+    }
+
     private void add(
             TopicPartition id, TopicPartitionInfo partition, Collection<Node> targets, Map<Integer, Integer> load) {
         List<Integer> replicas = ReplicaCounts.ids(partition.replicas());
+        if (!replicas.contains(node)) {
+            moves.put(id, replicas);
+            return;
+        }
         inSyncElsewhere.put(id, (int)
                 partition.isr().stream().filter(replica -> replica.id() != node).count());
         Set<String> racks = new HashSet<>();

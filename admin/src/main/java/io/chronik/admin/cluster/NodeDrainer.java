@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -39,7 +40,15 @@ public final class NodeDrainer {
         List<Node> targets = members.active().stream()
                 .filter(candidate -> !draining.contains(candidate.id()))
                 .toList();
-        return MovePlan.away(node, Topics.all(admin), targets);
+        // Listed before and after the topics, so that a move that ends or begins meanwhile is known.
+        Map<TopicPartition, PartitionReassignment> moving = new HashMap<>(reassignments());
+        Collection<TopicDescription> topics = Topics.all(admin);
+        moving.putAll(reassignments());
+        return MovePlan.away(node, topics, targets, moving);
+    }
+
+    private Map<TopicPartition, PartitionReassignment> reassignments() {
+        return AdminResults.await(admin.listPartitionReassignments().reassignments());
     }
 
     /// Starts the drain. For a running node, this sets [DrainSetting], and the controller moves the replicas
@@ -78,7 +87,7 @@ public final class NodeDrainer {
             return null;
         }
         most = Math.max(most, left);
-        long moving = AdminResults.await(admin.listPartitionReassignments().reassignments()).values().stream()
+        long moving = reassignments().values().stream()
                 .filter(move -> move.removingReplicas().contains(node))
                 .count();
         return "node " + node + ": " + (left - staying) + " of " + (most - staying) + " replicas left to move, "
