@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node and its children stay within their container's memory. The launcher starts the node in a cgroup, or with
 /// `-XX:MaxRAM` where the test cannot create one. `-Dtest.scale` multiplies the records.
@@ -106,10 +108,12 @@ class MemoryBudgetTest {
         assertWithin(limitBytes);
     }
 
-    @Test
-    void inASmallContainerQueriesAndCopiesTakeTurns() throws Exception {
+    /// In the smaller one, they borrow their memory.
+    @ParameterizedTest
+    @ValueSource(longs = {1024, 1280})
+    void inASmallContainerQueriesAndCopiesTakeTurns(long limitMib) throws Exception {
         // Given
-        start(1280L << 20, "");
+        start(limitMib << 20, "");
         produceEvents(10_000);
 
         // When
@@ -119,17 +123,18 @@ class MemoryBudgetTest {
         // Then
         assertThat(query("SELECT count(*) FROM events").rows()).containsExactly("10000");
         assertThat(peaks.combinations()).contains("query+search").doesNotContain("copier+query+search");
-        assertWithin(1280L << 20);
+        assertWithin(limitMib << 20);
     }
 
     @Test
-    void inHalfAGibibyteChildrenAreRejectedUnlessASettingOvercommits() throws Exception {
+    void inHalfAGibibyteASecondChildIsRejectedUnlessASettingOvercommits() throws Exception {
         start(512L << 20, "");
         produceEvents(10);
+        assertThat(query("SELECT count(*) FROM events").rows()).containsExactly("10");
+        chronik("topic alter events -c chronik.search.enable=true").expectSuccess();
+        await(() -> assertThat(get("/events/_count").path("count").asLong()).isEqualTo(10));
         assertThat(query("SELECT 1").failure(SqlError.Kind.OUT_OF_MEMORY))
                 .contains("needs 256 MiB", "budget of 512 MiB", "chronik.sql.memory.bytes");
-        chronik("topic alter events -c chronik.search.enable=true").expectSuccess();
-        assertThat(get("/events/_count").toString()).contains("budget of 512 MiB", "chronik.search.heap.bytes");
 
         node.terminate();
         node.set("chronik.sql.memory.bytes", Integer.toString(256 << 20)).start();
