@@ -92,7 +92,7 @@ class ChildMemoryTest {
         CompletableFuture<Long> killedAt = new CompletableFuture<>();
 
         try (Reservation query = small.reserve(QUERY)) {
-            query.onStarted(2, _ -> killedAt.complete(3 * bytesOfEach.get() >> 20));
+            query.onStarted(2, _ -> killedAt.complete(3 * (bytesOfEach.get() >> 20)));
             assertThat(small.overcommit()).isEmpty();
             try (Reservation copier = small.request(COPIER)) {
                 assertThat(copier.decided()).isNotDone();
