@@ -7,6 +7,8 @@ program=packaging/target/program/usr/lib/chronik/bin/chronik
 find_tools() {
   JAVA_HOME=$(./chronik --java-home) && mvn=$(./chronik --maven) || exit 1
   export JAVA_HOME
+  # Tests use file names beyond ASCII, which Java cannot encode without a locale.
+  [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
   # Maven finishes too soon to benefit from the optimizing JIT compiler.
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:--XX:+UseParallelGC}"
   # The wrapper downloads Maven now, and not in several stages at once.

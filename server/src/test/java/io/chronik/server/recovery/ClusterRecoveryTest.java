@@ -174,6 +174,7 @@ class ClusterRecoveryTest {
         Path snapshot = log.resolve(new FileDisk().list(log).getFirst());
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
+        Files.delete(snapshot); // It is read-only.
         Files.write(snapshot, bytes);
 
         // Then
