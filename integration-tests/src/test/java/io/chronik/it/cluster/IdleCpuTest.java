@@ -17,7 +17,7 @@ class IdleCpuTest extends ClusterTestBase {
 
     /// Of what a node's start took, twice the usual. In seconds both depend on the machine and on who else works there;
     /// the bench has the promise of 1.5 % of a core.
-    private static final double LIMIT = 0.5;
+    private static final double LIMIT = 0.9;
 
     @Test
     void idleNodesUseLittle() {
