@@ -21,6 +21,8 @@ const SETTINGS = [
   "broker.session.timeout.ms=9000",
   "controller.quorum.fetch.timeout.ms=4000",
   "chronik.sentinel.enable=false",
+  "chronik.sql.nice=0",
+  "chronik.search.nice=0",
   `chronik.storage.url=file://${directory}/store`,
   "chronik.storage.upload.interval.ms=500",
 ];

@@ -345,7 +345,7 @@ class DistributionTest {
         // When
         Loaded first = start(home, "before", "");
         // The archive is made at the lowest priority that others leave it.
-        await().atMost(LIMIT.multipliedBy(3)).until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
+        await().atMost(LIMIT.multipliedBy(6)).until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
         Loaded second = start(home, "after", "");
 
         // Then

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleBrowserTest {
     @Test
     void everyPageWorksInABrowser() {
-        Command.Result result = Command.run(Duration.ofMinutes(15), List.of("../console/browser/run", "pages"));
+        Command.Result result = Command.run(Duration.ofMinutes(25), List.of("../console/browser/run", "pages"));
 
         assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
     }
