@@ -40,8 +40,12 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// Tiered storage and backup. An older node would take its local log for the whole partition.
     public static final short TIERS = 7;
 
+    /// Eligible leader replicas, and elections that compare logs. An older leader would commit records that those
+    /// replicas lack.
+    public static final short FAULT_TOLERANCE = 8;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, TIERS), MetadataVersions::requiredBy);
+            new MetadataVersions(new Supported(FIRST, FAULT_TOLERANCE), MetadataVersions::requiredBy);
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
@@ -103,6 +107,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case OPERATIONS -> "cluster links, the trash for deleted topics, and automatic balancing";
                     case QUEUES -> "share groups, streams groups and client metrics subscriptions";
                     case TIERS -> "tiered storage and backup to an object store";
+                    case FAULT_TOLERANCE -> "eligible leader replicas, and elections that compare logs";
                     default -> null;
                 });
     }

@@ -43,6 +43,11 @@ public record PartitionImage(
         return leader != NO_LEADER;
     }
 
+    /// Whether `node` can be elected without an unclean election.
+    public boolean isCandidate(int node) {
+        return isr.contains(node);
+    }
+
     public boolean moving() {
         return !adding.isEmpty() || !removing.isEmpty();
     }

@@ -206,7 +206,7 @@ final class OfflineReplicas {
 
     private boolean isReliedOn(TopicIdPartition id, ReplicaLoss loss) {
         return registry.assigned(id)
-                .filter(state -> state.isr().contains(nodeId) || state.leader() == nodeId)
+                .filter(state -> state.isCandidate(nodeId) || state.leader() == nodeId)
                 .filter(state -> loss.goesOffline(nodeId, state))
                 .isPresent();
     }
