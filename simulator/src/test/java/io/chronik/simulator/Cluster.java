@@ -17,6 +17,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.links.SimulatedLink;
+import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.oracle.BalancingOracle;
 import io.chronik.simulator.oracle.Oracle;
 import io.chronik.simulator.queues.QueueOperator;
@@ -42,6 +43,7 @@ public final class Cluster {
     private final EventDigest digest = new EventDigest();
     private final Oracle oracle;
     private final Faults faults;
+    private final BadMachine badMachine;
     private final SimulatedNetwork network;
     private final SimulatedTopics topics;
     private final SimulatedQuorum quorum;
@@ -84,6 +86,7 @@ public final class Cluster {
         boolean queue = kind == Kind.QUEUE;
         boolean tiered = kind == Kind.TIERED;
         SeededRandom chance = new SeededRandom(seed, "cluster");
+        this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"));
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
@@ -105,7 +108,8 @@ public final class Cluster {
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
-        if (tiered)
+        // These seeds stay at the metadata version of an upgrade that is not finalized.
+        if (tiered && !badMachine.exists())
             topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
         if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults, grows);
@@ -220,6 +224,10 @@ public final class Cluster {
 
     public Oracle oracle() {
         return oracle;
+    }
+
+    public BadMachine badMachine() {
+        return badMachine;
     }
 
     public Faults faults() {

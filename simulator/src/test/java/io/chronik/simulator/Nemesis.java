@@ -45,6 +45,7 @@ final class Nemesis {
         every(faults.reassignMs(), this::reassign);
         every(faults.configureMs(), () -> operator.configure(anyPartition()));
         every(faults.deleteRecordsMs(), deleteRecords);
+        cluster.badMachine().start();
     }
 
     private void every(int periodMs, Runnable fault) {
@@ -59,6 +60,7 @@ final class Nemesis {
     /// Everything is up and connected again.
     void stop() {
         over = true;
+        cluster.badMachine().stop();
         cluster.network().calmDown();
         for (SimulatedNode node : cluster.nodes()) {
             node.running().ifPresentOrElse(running -> running.process().resume(), node::start);

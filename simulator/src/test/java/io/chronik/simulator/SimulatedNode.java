@@ -99,7 +99,7 @@ public final class SimulatedNode {
         return disk;
     }
 
-    boolean isUp() {
+    public boolean isUp() {
         return running != null;
     }
 
@@ -129,7 +129,7 @@ public final class SimulatedNode {
         storedEntries = Math.max(storedEntries, entries);
     }
 
-    void start() {
+    public void start() {
         if (running != null) return;
         incarnation++;
         cluster.trace("node %d starts process %d", id, incarnation);
@@ -138,7 +138,7 @@ public final class SimulatedNode {
         started.begin();
     }
 
-    void kill() {
+    public void kill() {
         cluster.trace("node %d is killed", id);
         RunningNode last = running;
         end();
@@ -147,7 +147,7 @@ public final class SimulatedNode {
     }
 
     /// Nobody hears of it.
-    void powerCut() {
+    public void powerCut() {
         cluster.trace("node %d loses power", id);
         end();
         disk.powerCut(chance.random());

@@ -1,0 +1,76 @@
+package io.chronik.simulator.machine;
+
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.SimulatedNode;
+import io.chronik.simulator.environment.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/// From [#FIRST_SEED] on, one machine of the cluster has some [MachineFault]s, in addition to the seed's usual
+/// faults. `-Dsim.faults=a,b` gives every such seed exactly the named ones.
+public final class BadMachine {
+    public static final long FIRST_SEED = 1_000_000;
+
+    private static final String ONLY = System.getProperty("sim.faults", "");
+    private static final int PERCENT_OF_SEEDS = 35;
+
+    private final Cluster cluster;
+    private final long seed;
+    private final List<MachineFault> faults = new ArrayList<>();
+    private boolean over;
+
+    public BadMachine(Cluster cluster, long seed) {
+        this.cluster = cluster;
+        this.seed = seed;
+    }
+
+    public void start() {
+        // Disk contents
+
+        // Disk behaviour and network
+
+        // Clock
+
+        faults.forEach(MachineFault::start);
+    }
+
+    public void stop() {
+        over = true;
+        faults.forEach(MachineFault::stop);
+    }
+
+    void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
+        if (!has(name)) return;
+        cluster.trace("node %d is the bad machine: %s", node().id(), name);
+        faults.add(fault.apply(this, new SeededRandom(seed, name)));
+    }
+
+    public boolean exists() {
+        return seed >= FIRST_SEED;
+    }
+
+    public boolean has(String name) {
+        if (!exists()) return false;
+        return ONLY.isEmpty()
+                ? new SeededRandom(seed, "has " + name).percent(PERCENT_OF_SEEDS)
+                : List.of(ONLY.split(",", -1)).contains(name);
+    }
+
+    public SimulatedNode node() {
+        return new SeededRandom(seed, "bad machine").pick(cluster.nodes());
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    /// Runs `fault` every `periodMs` on average, until the faults stop.
+    void every(long periodMs, SeededRandom chance, Runnable fault) {
+        cluster.time().afterMs(chance.between(1, periodMs * 2), () -> {
+            if (over) return;
+            fault.run();
+            every(periodMs, chance, fault);
+        });
+    }
+}
