@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
@@ -52,7 +53,6 @@ import org.slf4j.LoggerFactory;
 ///     <dataDir>/quarantine/<since ms>-<topic uuid>-<partition>/
 public final class FileLogStore implements LogStore {
     private static final Logger LOG = LoggerFactory.getLogger(FileLogStore.class);
-    private static final String CLEAN_SHUTDOWN = "clean-shutdown";
     private static final String DIRECTORY_METADATA = "directory.metadata";
     private static final String PARTITIONS = "partitions";
     private static final String QUARANTINE = "quarantine";
@@ -67,6 +67,7 @@ public final class FileLogStore implements LogStore {
     private final Semaphore recoveries;
     private final HighWatermarks highWatermarks;
     private final ClosedPartitions closed;
+    private final CleanShutdown cleanShutdown;
     private final Set<PartitionLog> open = ConcurrentHashMap.newKeySet();
 
     private FileLogStore(
@@ -81,7 +82,7 @@ public final class FileLogStore implements LogStore {
         this.disk = disk;
         this.dataDir = dataDir;
         this.lock = lock;
-        boolean startedClean = removeCleanMarker();
+        this.cleanShutdown = new CleanShutdown(disk, dataDir);
         this.directoryId = readOrCreateId();
         Path partitions = dataDir.resolve(PARTITIONS);
         disk.createDirectories(partitions);
@@ -93,7 +94,7 @@ public final class FileLogStore implements LogStore {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         CommitJournal journal = new CommitJournal(
                 disk, dataDir, options, threads.background("log-journal"), sessionIds, failure, listener::onSyncFailed);
-        boolean foundDurable = startedClean || recoverFiles(journal);
+        boolean foundDurable = cleanShutdown.wasFound() || recoverFiles(journal);
         DiskSpace space = DiskSpace.of(disk, dataDir);
         Tails tails = new Tails(
                 disk,
@@ -183,14 +184,6 @@ public final class FileLogStore implements LogStore {
         return empty || fileSystem.isPresent();
     }
 
-    private boolean removeCleanMarker() throws IOException {
-        Path marker = dataDir.resolve(CLEAN_SHUTDOWN);
-        if (!disk.exists(marker)) return false;
-        disk.delete(marker);
-        disk.syncDirectory(dataDir);
-        return true;
-    }
-
     private Uuid readOrCreateId() throws IOException {
         CheckpointFile file = new CheckpointFile(disk, dataDir.resolve(DIRECTORY_METADATA));
         Optional<List<String>> lines = file.read();
@@ -251,6 +244,11 @@ public final class FileLogStore implements LogStore {
         } catch (IOException e) {
             throw LogFailure.of("quarantine of " + from, e);
         }
+    }
+
+    @Override
+    public CleanShutdown cleanShutdown() {
+        return cleanShutdown;
     }
 
     @Override
@@ -380,7 +378,7 @@ public final class FileLogStore implements LogStore {
         writeHighWatermarks();
         try {
             if (services.failure().get() == null) services.closedLogs().write();
-            if (services.failure().get() == null && open.isEmpty()) writeCleanMarker();
+            if (services.failure().get() == null && open.isEmpty()) cleanShutdown.write();
             lock.close();
         } catch (Exception e) {
             LOG.atWarn()
@@ -388,10 +386,5 @@ public final class FileLogStore implements LogStore {
                     .setCause(e)
                     .log("could not close the data directory cleanly; the next start runs recovery");
         }
-    }
-
-    private void writeCleanMarker() throws IOException {
-        new CheckpointFile(disk, dataDir.resolve(CLEAN_SHUTDOWN)).write(List.of("clean"), Sync.BEFORE_RENAME);
-        disk.syncDirectory(dataDir);
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
@@ -54,6 +55,8 @@ public interface LogStore extends AutoCloseable {
     void writeHighWatermarks();
 
     DiskSyncer syncer();
+
+    CleanShutdown cleanShutdown();
 
     /// The directory id (KIP-858), which is generated when the directory is first used.
     Uuid directoryId();

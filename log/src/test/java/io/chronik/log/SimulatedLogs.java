@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
@@ -45,6 +46,7 @@ public final class SimulatedLogs {
     private final LogServices services;
     private final HighWatermarks highWatermarks;
     private final ClosedPartitions closed;
+    private final CleanShutdown cleanShutdown;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final Queue<Runnable> sweeps = new ArrayDeque<>();
     private int syncs;
@@ -68,6 +70,7 @@ public final class SimulatedLogs {
             throws IOException {
         this.disk = disk;
         this.dataDir = dataDir;
+        this.cleanShutdown = new CleanShutdown(disk, dataDir);
         Path partitions = dataDir.resolve(PARTITIONS);
         disk.createDirectories(partitions);
         disk.createDirectories(dataDir.resolve(QUARANTINE));
@@ -154,6 +157,10 @@ public final class SimulatedLogs {
         journal.useSectors();
     }
 
+    public CleanShutdown cleanShutdown() {
+        return cleanShutdown;
+    }
+
     public ClosedPartitions closed() {
         return closed;
     }
@@ -225,6 +232,7 @@ public final class SimulatedLogs {
         writeHighWatermarks();
         try {
             services.closedLogs().write();
+            cleanShutdown.write();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -119,19 +119,34 @@ public sealed interface Command
     }
 
     /// One partition's new leader ([PartitionImage#NO_LEADER] for none), with its ISR and epochs. `unclean` means
-    /// that the leader was not in the ISR, so acknowledged records may be lost.
+    /// that the leader may lack acknowledged records.
     record Election(
-            int partition, int leader, List<Integer> isr, int leaderEpoch, int partitionEpoch, boolean unclean) {
+            int partition,
+            int leader,
+            List<Integer> isr,
+            int leaderEpoch,
+            int partitionEpoch,
+            boolean unclean,
+            Elr elr) {
         public Election {
             isr = List.copyOf(isr);
+        }
+
+        public Election(
+                int partition, int leader, List<Integer> isr, int leaderEpoch, int partitionEpoch, boolean unclean) {
+            this(partition, leader, isr, leaderEpoch, partitionEpoch, unclean, Elr.NONE);
         }
     }
 
     /// An ISR change that the leader of `leaderEpoch` requested.
-    record UpdateIsr(Uuid topicId, int partition, List<Integer> isr, int leaderEpoch, int partitionEpoch)
+    record UpdateIsr(Uuid topicId, int partition, List<Integer> isr, int leaderEpoch, int partitionEpoch, Elr elr)
             implements Command {
         public UpdateIsr {
             isr = List.copyOf(isr);
+        }
+
+        public UpdateIsr(Uuid topicId, int partition, List<Integer> isr, int leaderEpoch, int partitionEpoch) {
+            this(topicId, partition, isr, leaderEpoch, partitionEpoch, Elr.NONE);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// @param replicas in order of preference. During a reassignment: the target replicas, followed by `removing`
 /// @param adding the target replicas that the partition did not have before
-/// @param isr a subset of `replicas`, which is empty only if every replica that had the data has lost it
+/// @param isr a subset of `replicas`, which is empty if all its members have crashed or lost their data
 /// @param leaderEpoch increases with every election
 /// @param partitionEpoch increases with every change of this record
 /// @param uncleanEpoch the leader epoch of the last unclean election, or [#NEVER]
@@ -18,7 +18,8 @@ public record PartitionImage(
         int leader,
         int leaderEpoch,
         int partitionEpoch,
-        int uncleanEpoch) {
+        int uncleanEpoch,
+        Elr elr) {
     public static final int NO_LEADER = -1;
     public static final int NEVER = -1;
 
@@ -27,6 +28,19 @@ public record PartitionImage(
         adding = List.copyOf(adding);
         removing = List.copyOf(removing);
         isr = isr.equals(replicas) ? replicas : List.copyOf(isr);
+    }
+
+    /// A partition without eligible leader replicas.
+    public PartitionImage(
+            List<Integer> replicas,
+            List<Integer> adding,
+            List<Integer> removing,
+            List<Integer> isr,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            int uncleanEpoch) {
+        this(replicas, adding, removing, isr, leader, leaderEpoch, partitionEpoch, uncleanEpoch, Elr.NONE);
     }
 
     /// A partition without a reassignment that has never had an unclean election.
@@ -45,7 +59,19 @@ public record PartitionImage(
 
     /// Whether `node` can be elected without an unclean election.
     public boolean isCandidate(int node) {
-        return isr.contains(node);
+        return isr.contains(node) || elr.contains(node);
+    }
+
+    public List<Integer> candidates() {
+        return replicas.stream().filter(this::isCandidate).toList();
+    }
+
+    /// The candidates that `nextIsr` leaves out.
+    public Elr outside(List<Integer> nextIsr) {
+        List<Integer> trusted = replicas.stream()
+                .filter(node -> isr.contains(node) || elr.eligible().contains(node))
+                .toList();
+        return Elr.of(trusted, elr.lastKnown()).filter(node -> !nextIsr.contains(node));
     }
 
     public boolean moving() {
@@ -61,11 +87,20 @@ public record PartitionImage(
                 election.leader(),
                 election.leaderEpoch(),
                 election.partitionEpoch(),
-                election.unclean() ? election.leaderEpoch() : uncleanEpoch);
+                election.unclean() ? election.leaderEpoch() : uncleanEpoch,
+                election.elr());
     }
 
     PartitionImage with(Command.UpdateIsr update) {
         return new PartitionImage(
-                replicas, adding, removing, update.isr(), leader, leaderEpoch, update.partitionEpoch(), uncleanEpoch);
+                replicas,
+                adding,
+                removing,
+                update.isr(),
+                leader,
+                leaderEpoch,
+                update.partitionEpoch(),
+                uncleanEpoch,
+                update.elr());
     }
 }

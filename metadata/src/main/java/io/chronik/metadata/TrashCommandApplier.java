@@ -101,7 +101,7 @@ final class TrashCommandApplier {
     }
 
     private static PartitionImage withoutInSync(PartitionImage partition, int node) {
-        if (!partition.isr().contains(node)) return partition;
+        if (!partition.isCandidate(node)) return partition;
         return new PartitionImage(
                 partition.replicas(),
                 partition.adding(),
@@ -110,7 +110,8 @@ final class TrashCommandApplier {
                 partition.leader() == node ? PartitionImage.NO_LEADER : partition.leader(),
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
-                partition.uncleanEpoch());
+                partition.uncleanEpoch(),
+                partition.elr().without(node));
     }
 
     private static TrashImage recordOutcome(TrashImage trash, RecordTransactionOutcome ended) {

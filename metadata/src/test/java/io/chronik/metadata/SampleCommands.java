@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -24,7 +25,8 @@ final class SampleCommands {
                         SampleRecovery.all(),
                         SampleBalancing.all(),
                         SampleTrash.all(),
-                        SampleTiers.all())
+                        SampleTiers.all(),
+                        withEligibleReplicas())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -70,6 +72,22 @@ final class SampleCommands {
                 new Command.FenceNode(3, 9),
                 new Command.RemoveNode(3, 9),
                 new Command.DeleteTopic(PAYMENTS));
+    }
+
+    private static List<Command> withEligibleReplicas() {
+        Uuid id = new Uuid(9, 66);
+        Elr elr = new Elr(List.of(2), List.of(3));
+        IntFunction<PartitionImage> state = epoch -> new PartitionImage(
+                List.of(1, 2, 3), List.of(), List.of(), List.of(1), 1, 0, epoch, PartitionImage.NEVER, elr);
+        return List.of(
+                new Command.CreateTopic("eligible", id, List.of(state.apply(0)), new TreeMap<>()),
+                new Command.AddPartitions(id, 1, List.of(state.apply(0))),
+                new Command.AssignPartition(id, 0, state.apply(1)),
+                new Command.UpdateIsr(id, 0, List.of(1), 0, 2, elr.without(3)),
+                new Command.SetPartitionLeader(List.of(new Command.SetPartitionLeader.TopicElections(
+                        id, List.of(new Command.Election(1, -1, List.of(1), 1, 1, false, elr.doubting(2)))))),
+                new TrashCommand.TrashTopic(id, 1),
+                new TrashCommand.SetTrashedPartitions(id, 0, List.of(state.apply(3))));
     }
 
     private static NodeImage node(int id, long epoch, @Nullable String rack, boolean fenced) {

@@ -153,6 +153,6 @@ public final class RegistryFeature implements Feature {
             return List.of();
         }
         return List.of("the schema registry is unavailable, because its topic " + InternalTopics.SCHEMAS
-                + " has no leader: start one of the nodes " + partition.isr());
+                + " has no leader: start one of the nodes " + partition.candidates());
     }
 }

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// every new leader or restart of the leader. `isr` is a subset of `replicas`. `uncleanEpoch` is the leader epoch
 /// of the last unclean election, or -1 if there was none. `link` names the link of a read-only mirror, and is
 /// otherwise null. `addingCount` of the replicas are being added by a reassignment.
+///
+/// @param hasElr whether replicas outside the ISR may be elected, so that nothing may be committed
+/// @param followersAdoptProducers whether every replica's release understands [FetchResult.OutOfRange#producers()]
 public record Assignment(
         List<Integer> replicas,
         List<Integer> isr,
@@ -15,7 +18,9 @@ public record Assignment(
         int partitionEpoch,
         int uncleanEpoch,
         @Nullable String link,
-        int addingCount) {
+        int addingCount,
+        boolean hasElr,
+        boolean followersAdoptProducers) {
     public static final int NO_LEADER = -1;
 
     /// The state before any metadata has arrived.
@@ -34,7 +39,7 @@ public record Assignment(
             int leaderEpoch,
             int partitionEpoch,
             int uncleanEpoch) {
-        this(replicas, isr, leader, leaderEpoch, partitionEpoch, uncleanEpoch, null, 0);
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, uncleanEpoch, null, 0, false, true);
     }
 
     public boolean isMirror() {

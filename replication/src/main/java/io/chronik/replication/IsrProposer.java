@@ -38,7 +38,9 @@ final class IsrProposer {
         List<Integer> desired = progress.desiredIsr(maxLagMs, nowMs);
         List<Integer> wanted =
                 desired.stream().filter(assignment.replicas()::contains).toList();
-        if (wanted.equals(assignment.isr().stream().sorted().toList())) return Optional.empty();
+        // Proposing the same ISR drops the eligible leader replicas, which hold the high watermark back.
+        boolean dropsElr = assignment.hasElr() && progress.hasEnoughInSync();
+        if (!dropsElr && wanted.equals(assignment.isr().stream().sorted().toList())) return Optional.empty();
         List<IsrProposal.Member> members = new ArrayList<>();
         for (int replica : wanted) members.add(new IsrProposal.Member(replica, progress.nodeEpoch(replica)));
         IsrProposal proposal =

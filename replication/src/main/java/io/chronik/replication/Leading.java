@@ -64,6 +64,7 @@ final class Leading implements ReplicaRole {
         this.progress = new ReplicaProgress(
                 replica.self, assignment.isr(), required(), replica.highWatermark(), electedEnd, replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
+        progress.setHasElr(assignment.hasElr());
         this.proposer = new IsrProposer(progress);
         this.mirror = new MirrorLeading(replica, this);
     }
@@ -85,6 +86,7 @@ final class Leading implements ReplicaRole {
         mirror.abortOpenTransactionsIfPromoted();
         advanceSelf();
         replica.syncIfNeeded();
+        if (assignment.hasElr()) proposeIsr();
     }
 
     /// The leader does not know how much was lost. Each former ISR member logs that when it returns.
@@ -264,6 +266,7 @@ final class Leading implements ReplicaRole {
         minInSyncReplicas = changed;
         if (progress.setMinInSync(required())) onProgress();
         advanceSelf();
+        if (replica.assignment().hasElr()) proposeIsr();
     }
 
     /// The ISR or the replicas have changed within this leader epoch.
@@ -271,6 +274,7 @@ final class Leading implements ReplicaRole {
         Assignment assignment = replica.assignment();
         proposer.onAssigned();
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
+        progress.setHasElr(assignment.hasElr());
         if (progress.commit(assignment.isr(), assignment.partitionEpoch())) onProgress();
         if (progress.minInSync() != required() && progress.setMinInSync(required())) onProgress();
         if (!progress.hasEnoughInSync()) allAcks.failAll(tooFewInSync());
@@ -305,7 +309,8 @@ final class Leading implements ReplicaRole {
         progress.keepsFrom(position.replica(), position.logStartOffset());
         if (moved) onProgress();
         else if (lowWatermark() > lowest) replica.notifyListeners();
-        if (!replica.assignment().isr().contains(position.replica())) proposeIsr();
+        if (!replica.assignment().isr().contains(position.replica())
+                || replica.assignment().hasElr()) proposeIsr();
         return new FollowerCheck.Serve(replica.view());
     }
 

@@ -15,7 +15,8 @@ import java.util.TreeSet;
 /// - The high watermark never decreases. It advances to the lowest durable end offset in the committed ISR *and* in
 ///   every proposed ISR that may still be committed (Kafka's "maximal ISR", KIP-497). So whichever ISR the
 ///   controller elects the next leader from, that leader has every committed record.
-/// - It does not advance while the ISR is smaller than `min.insync.replicas`.
+/// - It does not advance while the ISR is smaller than `min.insync.replicas`, or while there are eligible
+///   leader replicas, which the controller may elect too.
 /// - A follower's offset is 0 until it has fetched in this epoch. It returns to 0 when the follower restarts or may
 ///   have been removed as a replica, because it may then have lost its data.
 /// - A follower may join the ISR only when it has everything below both the high watermark and the start of this
@@ -39,6 +40,7 @@ final class ReplicaProgress {
     private int assignedEpoch = -1;
     private List<Integer> isr;
     private int minInSync;
+    private boolean hasElr;
     private long ownDurableEnd;
     private long highWatermark;
 
@@ -149,6 +151,11 @@ final class ReplicaProgress {
         });
     }
 
+    /// Call it before [#commit].
+    void setHasElr(boolean any) {
+        hasElr = any;
+    }
+
     /// Applies the ISR that the controller committed in `partitionEpoch`, which also settles all proposals based on
     /// earlier epochs. Returns whether the high watermark advanced.
     boolean commit(List<Integer> newIsr, int partitionEpoch) {
@@ -218,6 +225,7 @@ final class ReplicaProgress {
 
     private boolean moveHighWatermark() {
         if (!hasEnoughInSync() || isr.isEmpty()) return false;
+        if (hasElr) return false;
         long reached = smallestDurableEnd(isr);
         for (IsrProposal proposal : open) reached = Math.min(reached, smallestDurableEnd(proposal.replicas()));
         if (reached <= highWatermark) return false;

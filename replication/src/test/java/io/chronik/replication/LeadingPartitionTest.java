@@ -33,7 +33,7 @@ class LeadingPartitionTest extends OneReplica {
     void aReplicaThatIsBeingAddedIsRequiredOnlyOnceItHasJoined() {
         // Given
         Partition strict = open(LogSettings.defaults(), 2);
-        strict.assign(new Assignment(List.of(SELF, OTHER), List.of(SELF), SELF, 1, 1, -1, null, 1));
+        strict.assign(new Assignment(List.of(SELF, OTHER), List.of(SELF), SELF, 1, 1, -1, null, 1, false, true));
 
         // When
         strict.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);

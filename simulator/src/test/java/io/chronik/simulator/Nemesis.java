@@ -120,7 +120,7 @@ final class Nemesis {
         boolean mayJoin = image.node(node).filter(known -> !known.fenced()).isPresent();
         if (mayJoin || !cluster.quorum().isIdle()) return false;
         for (int index = 0; index < cluster.topics().count(); index++) {
-            List<Integer> isr = cluster.topics().partition(image, index).isr();
+            List<Integer> isr = cluster.topics().partition(image, index).candidates();
             if (isr.contains(node) && !isSafeInTrash(index, isr, node)) return false;
         }
         return true;

@@ -305,6 +305,7 @@ public final class SimulatedNode {
                     List.of(new NodeImage.Endpoint("CONTROLLER", "PLAINTEXT", "node-" + id, 9093)),
                     null,
                     recoveredIndex,
+                    store.cleanShutdown().foundEpoch(),
                     HEARTBEAT_MS,
                     SESSION_MS);
             return new ClusterMember(
@@ -423,7 +424,9 @@ public final class SimulatedNode {
         }
 
         @Override
-        public void onRegistered(long nodeEpoch) {}
+        public void onRegistered(long nodeEpoch) {
+            store.cleanShutdown().onRegistered(nodeEpoch);
+        }
 
         @Override
         public void onServing(boolean serving) {

@@ -4,6 +4,7 @@ import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedLogs;
+import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
@@ -42,6 +43,11 @@ final class SimulatedStore implements LogStore {
     @Override
     public void quarantine(Uuid topicId, int partition, long nowMs) {
         logs.setAside(topicId, partition, nowMs);
+    }
+
+    @Override
+    public CleanShutdown cleanShutdown() {
+        return logs.cleanShutdown();
     }
 
     @Override

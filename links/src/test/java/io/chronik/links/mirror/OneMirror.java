@@ -88,7 +88,7 @@ final class OneMirror {
     }
 
     Assignment assignment() {
-        return new Assignment(List.of(1), List.of(1), 1, leaderEpoch, leaderEpoch, -1, link, 0);
+        return new Assignment(List.of(1), List.of(1), 1, leaderEpoch, leaderEpoch, -1, link, 0, false, true);
     }
 
     /// Kills the process, and leads again with nothing but the segment files and the start offset.

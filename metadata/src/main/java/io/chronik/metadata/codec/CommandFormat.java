@@ -3,6 +3,7 @@ package io.chronik.metadata.codec;
 import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
+import io.chronik.metadata.Elr;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
@@ -82,6 +83,7 @@ final class CommandFormat {
                 out.numbers("isr", update.isr());
                 out.number("leaderEpoch", update.leaderEpoch());
                 out.number("partitionEpoch", update.partitionEpoch());
+                PartitionFormat.writeElr(out, update.elr());
             }
             case RecoveryCommand change -> RecoveryFormat.write(out, change);
             case TierCommand change -> TierFormat.write(out, change);
@@ -129,26 +131,33 @@ final class CommandFormat {
                         in.int32("partition"),
                         in.numbers("isr"),
                         in.int32("leaderEpoch"),
-                        in.int32("partitionEpoch"));
-            default -> readOfFamily(type, in);
+                        in.int32("partitionEpoch"),
+                        version >= 2 ? PartitionFormat.readElr(in) : Elr.NONE);
+            default -> readOfFamily(type, in, version);
         };
     }
 
-    private static Command readOfFamily(String type, FieldReader in) {
+    private static Command readOfFamily(String type, FieldReader in, long version) {
         Command command = LinkFormat.read(type, in);
         if (command == null) command = RecoveryFormat.read(type, in);
         if (command == null) command = TierFormat.read(type, in);
-        return command != null ? command : TrashFormat.read(type, in).orElseGet(() -> SecurityFormat.read(type, in));
+        return command != null
+                ? command
+                : TrashFormat.read(type, in, version).orElseGet(() -> SecurityFormat.read(type, in));
     }
 
     private static int newestVersion(String type) {
         return switch (type) {
-            case "AddNode", "CreateTopic", "AddPartitions", "AssignPartition", "SetPartitionLeader" -> 2;
+            case "CreateTopic", "AddPartitions", "AssignPartition", "SetPartitionLeader" -> 3;
+            case "AddNode", "UpdateIsr", "SetTrashedPartitions" -> 2;
             default -> 1;
         };
     }
 
     private static int version(Command command) {
+        if (Elr.isIn(command)) {
+            return command instanceof Command.UpdateIsr || command instanceof TrashCommand ? 2 : 3;
+        }
         boolean v1 = switch (command) {
             case Command.AddNode _ -> false;
             case Command.CreateTopic create -> create.partitions().stream().allMatch(PartitionFormat::fitsV1);

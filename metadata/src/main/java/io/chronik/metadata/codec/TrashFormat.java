@@ -16,8 +16,8 @@ import org.apache.kafka.common.Uuid;
 
 /// The stored fields of each [TrashCommand].
 final class TrashFormat {
-    /// The version of [PartitionFormat] in version 1 of these commands.
-    private static final int PARTITION_VERSION = 2;
+    /// Version 1 of these commands has version 2 of [PartitionFormat].
+    private static final int PARTITION_VERSIONS_AHEAD = 1;
 
     private TrashFormat() {}
 
@@ -67,7 +67,7 @@ final class TrashFormat {
     }
 
     /// Empty if `type` is not a command of the trash.
-    static Optional<Command> read(String type, FieldReader in) {
+    static Optional<Command> read(String type, FieldReader in, long version) {
         return Optional.ofNullable(
                 switch (type) {
                     case "TrashTopic" -> new TrashTopic(in.uuid("topicId"), in.number("deletedMs"));
@@ -75,7 +75,9 @@ final class TrashFormat {
                         new SetTrashedPartitions(
                                 in.uuid("topicId"),
                                 in.int32("firstPartition"),
-                                in.objects("partitions", one -> PartitionFormat.read(one, PARTITION_VERSION)));
+                                in.objects(
+                                        "partitions",
+                                        one -> PartitionFormat.read(one, version + PARTITION_VERSIONS_AHEAD)));
                     case "RestoreTopic" ->
                         new RestoreTopic(
                                 in.uuid("topicId"), in.uuid("restoredId"), in.string("name"), in.map("configs"));

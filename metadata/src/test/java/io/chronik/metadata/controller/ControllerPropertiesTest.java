@@ -9,6 +9,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.ImageDigest;
@@ -19,13 +20,18 @@ import io.chronik.metadata.controller.partitions.AlterPartitions;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.ElectLeaders;
+import io.chronik.metadata.controller.partitions.LogComparison;
+import io.chronik.metadata.controller.partitions.LogEnd;
+import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -66,6 +72,7 @@ class ControllerPropertiesTest {
         private final PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         private final List<Command> history = new ArrayList<>();
         private ClusterImage image = ClusterImage.EMPTY;
+        private final LogEnds logs = new LogEnds();
         private final boolean strict;
         private int incarnations;
         private int disks = 100;
@@ -91,7 +98,7 @@ class ControllerPropertiesTest {
 
         private void step() {
             int node = anyNode();
-            switch (random.nextInt(17)) {
+            switch (random.nextInt(19)) {
                 case 0 -> register(node, image.node(node).map(NodeImage::directoryId));
                 case 1 -> register(node, Optional.empty());
                 case 2, 3 -> fence(node);
@@ -104,6 +111,7 @@ class ControllerPropertiesTest {
                 case 14 -> {
                     if (random.nextInt(4) == 0) remove(node);
                 }
+                case 16, 17 -> reportLogs(node);
                 case 15 -> loseReplica(node);
                 default -> run(Cause.OTHER, new Decision<>(balance.next(image, 3), true));
             }
@@ -123,7 +131,14 @@ class ControllerPropertiesTest {
         private void register(int node, Optional<Uuid> disk) {
             Uuid directory = disk.orElseGet(() -> new Uuid(7, ++disks));
             NodeRegistration process = new NodeRegistration(
-                    node, directory, new Uuid(77, ++incarnations), List.of(), null, NodeRegistration.UNKNOWN);
+                    node,
+                    directory,
+                    new Uuid(77, ++incarnations),
+                    List.of(),
+                    null,
+                    NodeRegistration.UNKNOWN,
+                    SETTINGS.metadataVersions().supported(),
+                    random.nextBoolean() ? epoch(node) : NodeRegistration.UNKNOWN);
             attempt(() -> {
                 Decision<NodeLifecycle.Registered> decision = membership().register(process, _ -> heard());
                 run(decision.reply().lostData() ? Cause.NEW_DISK : Cause.OTHER, decision);
@@ -146,6 +161,23 @@ class ControllerPropertiesTest {
                                     .setBrokerId(node)
                                     .setBrokerEpoch(epoch(node))
                                     .setDirectories(List.of(lost))));
+        }
+
+        private void reportLogs(int node) {
+            Map<PartitionKey, LogEnd> ends = new LinkedHashMap<>();
+            for (TopicImage topic : image.topicsOf(node)) {
+                for (int index = 0; index < topic.partitions().size(); index++) {
+                    int leaderEpoch = topic.partitions().get(index).leaderEpoch();
+                    ends.put(
+                            new PartitionKey(topic.id(), index),
+                            new LogEnd(node, leaderEpoch, 0, random.nextInt(2), 0, 0, 0));
+                }
+            }
+            logs.put(new LogEnds.Report(node, epoch(node), ends));
+            run(
+                    Cause.OTHER,
+                    new LogComparison(image, SETTINGS, CATALOG, new LogComparison.Waits(1, -1))
+                            .decide(ends.keySet(), logs));
         }
 
         private void fence(int node) {
@@ -178,7 +210,7 @@ class ControllerPropertiesTest {
                     .setElectionType(unclean ? ElectionType.UNCLEAN.value : ElectionType.PREFERRED.value);
             request.topicPartitions()
                     .add(new TopicPartitions().setTopic(topic.name()).setPartitions(List.of(anyPartition(topic))));
-            run(unclean ? Cause.UNCLEAN : Cause.OTHER, ElectLeaders.decide(request, image));
+            run(unclean ? Cause.UNCLEAN : Cause.OTHER, ElectLeaders.decide(request, image, logs));
         }
 
         private void reassign() {
@@ -230,7 +262,7 @@ class ControllerPropertiesTest {
                                     .setLeaderEpoch(state.leaderEpoch())
                                     .setPartitionEpoch(state.partitionEpoch() + epochsOff)
                                     .setNewIsrWithEpochs(members))));
-            run(Cause.OTHER, AlterPartitions.decide(request, image));
+            run(Cause.OTHER, AlterPartitions.decide(request, image, SETTINGS, CATALOG));
         }
 
         private void attempt(Runnable decision) {
@@ -270,10 +302,10 @@ class ControllerPropertiesTest {
             }
         }
 
-        /// One command at a time, some of those that have the data stay in sync.
+        /// One command at a time, some of those that have the data stay candidates.
         private void checkData(Cause cause, PartitionImage earlier, PartitionImage state) {
-            boolean kept = state.isr().stream().anyMatch(earlier.isr()::contains);
-            if (earlier.isr().isEmpty() || kept || cause == Cause.NEW_DISK) return;
+            boolean kept = state.candidates().stream().anyMatch(earlier::isCandidate);
+            if (earlier.candidates().isEmpty() || kept || cause == Cause.NEW_DISK) return;
             assertThat(cause).as("the data is given up").isEqualTo(Cause.UNCLEAN);
         }
 
@@ -282,6 +314,10 @@ class ControllerPropertiesTest {
             assertThat(replicas).doesNotHaveDuplicates().isNotEmpty();
             assertThat(state.isr()).doesNotHaveDuplicates();
             assertThat(replicas).containsAll(state.isr());
+            assertThat(state.candidates())
+                    .hasSize(state.isr().size()
+                            + state.elr().eligible().size()
+                            + state.elr().lastKnown().size());
             assertThat(replicas).containsAll(state.adding()).containsAll(state.removing());
             assertThat(Collections.disjoint(state.adding(), state.removing())).isTrue();
             if (state.hasLeader()) {
@@ -302,7 +338,11 @@ class ControllerPropertiesTest {
             if (state.leader() != earlier.leader()) {
                 assertThat(state.leaderEpoch()).isGreaterThan(earlier.leaderEpoch());
             }
-            if (!earlier.isr().isEmpty() && state.isr().isEmpty())
+            assertThat(state.elr().eligible())
+                    .allMatch(node -> earlier.isr().contains(node)
+                            || earlier.elr().eligible().contains(node));
+            assertThat(state.elr().lastKnown()).allMatch(earlier::isCandidate);
+            if (!earlier.candidates().isEmpty() && state.candidates().isEmpty())
                 assertThat(cause).isEqualTo(Cause.NEW_DISK);
             if (state.uncleanEpoch() != earlier.uncleanEpoch()) {
                 assertThat(cause).isEqualTo(Cause.UNCLEAN);
@@ -340,12 +380,13 @@ class ControllerPropertiesTest {
                 register(node, image.node(node).map(NodeImage::directoryId));
                 unfence(node);
             }
+            List.copyOf(image.nodes().keySet()).forEach(this::reportLogs);
             for (int round = 0; round < 3; round++) {
                 for (TopicImage topic : List.copyOf(image.topicsById().values())) {
                     for (int index = 0; index < topic.partitions().size(); index++) {
                         TopicImage present = image.topic(topic.id()).orElseThrow();
                         PartitionImage state = present.partitions().get(index);
-                        if (state.isr().isEmpty()) continue;
+                        if (state.candidates().isEmpty()) continue;
                         assertThat(state.hasLeader()).isTrue();
                         AlterPartitionRequestData request = new AlterPartitionRequestData()
                                 .setBrokerId(state.leader())
@@ -362,13 +403,13 @@ class ControllerPropertiesTest {
                                                                 .setBrokerId(replica)
                                                                 .setBrokerEpoch(epoch(replica)))
                                                         .toList()))));
-                        run(Cause.OTHER, AlterPartitions.decide(request, image));
+                        run(Cause.OTHER, AlterPartitions.decide(request, image, SETTINGS, CATALOG));
                     }
                 }
             }
             for (TopicImage topic : image.topicsById().values()) {
                 for (PartitionImage state : topic.partitions()) {
-                    if (state.isr().isEmpty()) continue;
+                    if (state.candidates().isEmpty()) continue;
                     assertThat(state.moving()).isFalse();
                     assertThat(state.isr()).isEqualTo(state.replicas());
                 }

@@ -144,7 +144,14 @@ class MetadataVersionsTest {
 
     private static ClusterImage registered(ClusterImage image, int node, Supported levels) {
         NodeRegistration process = new NodeRegistration(
-                node, disk(node), Uuid.randomUuid(), List.of(), null, NodeRegistration.UNKNOWN, levels);
+                node,
+                disk(node),
+                Uuid.randomUuid(),
+                List.of(),
+                null,
+                NodeRegistration.UNKNOWN,
+                levels,
+                NodeRegistration.UNKNOWN);
         return applied(image, new NodeLifecycle(image, SETTINGS, CATALOG).register(process, other -> other > 0));
     }
 

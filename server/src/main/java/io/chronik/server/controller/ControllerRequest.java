@@ -5,6 +5,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.server.quota.MutationQuotas;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -60,10 +61,11 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
             ControllerSettings settings,
             ConfigCatalog catalog,
             MutationQuotas limits,
-            Map<Integer, DiskReport> disks) {
+            Map<Integer, DiskReport> disks,
+            LogEnds logs) {
         /// Before any node has reported its disk.
         public Context(ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {
-            this(newest, settings, catalog, limits, Map.of());
+            this(newest, settings, catalog, limits, Map.of(), new LogEnds());
         }
     }
 

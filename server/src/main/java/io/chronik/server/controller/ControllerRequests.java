@@ -14,11 +14,14 @@ import io.chronik.metadata.controller.partitions.AlterPartitions;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
 import io.chronik.metadata.controller.partitions.ElectLeaders;
 import io.chronik.metadata.controller.partitions.ListReassignments;
+import io.chronik.metadata.controller.partitions.LogComparison;
+import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.metadata.controller.topics.CreatePartitions;
 import io.chronik.metadata.controller.topics.CreateTopics;
 import io.chronik.metadata.controller.topics.DeleteTopics;
 import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.server.controller.ControllerRequest.Work;
+import io.chronik.server.election.LogEndsRequest;
 import io.chronik.server.quota.MutationQuotas;
 import java.util.List;
 import java.util.function.Function;
@@ -200,7 +203,7 @@ public final class ControllerRequests {
                     ApiKeys.ELECT_LEADERS,
                     PUBLISHED,
                     ElectLeadersRequestData::timeoutMs,
-                    (request, context) -> ElectLeaders.decide(request, context.newest()),
+                    (request, context) -> ElectLeaders.decide(request, context.newest(), context.logs()),
                     ElectLeadersResponse::new);
 
     public static final ControllerRequest<
@@ -269,18 +272,32 @@ public final class ControllerRequests {
                     ApiKeys.ALTER_PARTITION,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (request, context) -> AlterPartitions.decide(request, context.newest()),
+                    (request, context) ->
+                            AlterPartitions.decide(request, context.newest(), context.settings(), context.catalog()),
                     AlterPartitionResponse::new);
 
-    /// A node reports that it has lost replicas that are assigned to it.
+    /// A node reports that it has lost replicas that are assigned to it, or how its leaderless logs end.
     public static final ControllerRequest<AssignReplicasToDirsRequestData, AssignReplicasToDirsResponseData>
             ASSIGN_REPLICAS_TO_DIRS = ControllerRequest.decided(
                     ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (request, context) -> new NodeLifecycle(context.newest(), context.settings(), context.catalog())
-                            .loseReplicas(request),
+                    ControllerRequests::onReplicaReport,
                     AssignReplicasToDirsResponse::new);
+
+    private static Decision<AssignReplicasToDirsResponseData> onReplicaReport(
+            AssignReplicasToDirsRequestData request, ControllerRequest.Context context) {
+        LogEnds.Report report = LogEndsRequest.read(request).orElse(null);
+        if (report == null)
+            return new NodeLifecycle(context.newest(), context.settings(), context.catalog()).loseReplicas(request);
+        var _ = NodeLifecycle.checked(context.newest(), report.node(), report.nodeEpoch());
+        LogComparison.Waits waits =
+                ControllerTimeouts.electionWaits(context.settings().brokerProperties());
+        return LogEndsRequest.decide(
+                report,
+                context.logs(),
+                new LogComparison(context.newest(), context.settings(), context.catalog(), waits));
+    }
 
     /// Gives a node a block of producer ids that is never reused. The timeout is shorter than that of the client
     /// request that waits for it.

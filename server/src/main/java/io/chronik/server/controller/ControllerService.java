@@ -7,6 +7,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
 import io.chronik.server.quorum.AppliedImage;
@@ -69,6 +70,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerTimeouts timeouts;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
+    private final LogEnds logEnds = new LogEnds();
 
     /// By node id, from the heartbeats of this term.
     private final Map<Integer, DiskReport> disks = new ConcurrentHashMap<>();
@@ -177,8 +179,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             case ControllerRequest.Work.Decide<Q, A>(var decider) ->
                 decide(
                         originOf(spec),
-                        newest ->
-                                decider.decide(request, new Context(newest, settings, catalog, limits, diskReports())));
+                        newest -> decider.decide(
+                                request, new Context(newest, settings, catalog, limits, diskReports(), logEnds)));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 forwardToQuorum(
                         spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));

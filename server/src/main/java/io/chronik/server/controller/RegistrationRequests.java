@@ -3,6 +3,7 @@ package io.chronik.server.controller;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.server.election.CleanEpochField;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
@@ -29,7 +30,8 @@ final class RegistrationRequests {
                 endpoints,
                 request.rack(),
                 request.previousBrokerEpoch(),
-                levels(request));
+                levels(request),
+                CleanEpochField.read(request));
     }
 
     private static MetadataVersions.Supported levels(BrokerRegistrationRequestData request) {

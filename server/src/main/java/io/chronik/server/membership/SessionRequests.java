@@ -2,10 +2,10 @@ package io.chronik.server.membership;
 
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
+import io.chronik.server.election.CleanEpochField;
 import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
-import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.Feature;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.FeatureCollection;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.Listener;
@@ -39,7 +39,7 @@ final class SessionRequests {
                 .setName(MetadataVersions.FEATURE)
                 .setMinSupportedVersion(levels.oldest())
                 .setMaxSupportedVersion(levels.newest()));
-        return new BrokerRegistrationRequest.Builder(new BrokerRegistrationRequestData()
+        return new BrokerRegistrationRequest.Builder(CleanEpochField.registration(node.cleanEpoch())
                 .setBrokerId(node.nodeId())
                 .setClusterId(node.clusterId())
                 .setIncarnationId(node.incarnation())

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endpoints all its listeners, including the internal one
 /// @param recoveredIndex the end of the metadata log as found on disk, before anything was fetched. It lets the
 ///     controller detect a disk that was rolled back
+/// @param cleanEpoch the registration whose clean shutdown the disk has recorded, or -1
 public record SessionSettings(
         int nodeId,
         String clusterId,
@@ -19,6 +20,7 @@ public record SessionSettings(
         List<NodeImage.Endpoint> endpoints,
         @Nullable String rack,
         long recoveredIndex,
+        long cleanEpoch,
         long heartbeatMs,
         long sessionTimeoutMs) {
     public SessionSettings {

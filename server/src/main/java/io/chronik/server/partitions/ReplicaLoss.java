@@ -29,6 +29,7 @@ enum ReplicaLoss {
     /// committed records at the end, the partition stays without a leader instead.
     boolean goesOffline(int node, PartitionImage state) {
         if (this == NONE || state.replicas().size() == 1) return false;
-        return this == COMMITTED || !state.isr().equals(List.of(node));
+        return this == COMMITTED
+                || !(state.isr().equals(List.of(node)) || state.candidates().equals(List.of(node)));
     }
 }

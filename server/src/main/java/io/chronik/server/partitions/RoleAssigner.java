@@ -1,6 +1,7 @@
 package io.chronik.server.partitions;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Assignment;
@@ -38,7 +39,11 @@ final class RoleAssigner {
                 state.partitionEpoch(),
                 state.uncleanEpoch(),
                 image.links().linkOf(partition.id().topicId()).orElse(null),
-                state.adding().size());
+                state.adding().size(),
+                !state.elr().isEmpty(),
+                state.replicas().stream()
+                        .flatMap(node -> image.node(node).stream())
+                        .allMatch(node -> node.metadataVersions().newest() >= MetadataVersions.TIERS));
         RemoteLog log =
                 image.tiers().remoteLog(partition.id().topicId(), partition.id().partition());
         RemotePart remote = log.version() == 0 ? RemotePart.NONE : RemoteParts.of(partition.id(), log, storage);

@@ -154,7 +154,7 @@ public record RecoveryReport(
         if (topics.isEmpty()) return Optional.empty();
         List<String> incomplete = topics.stream()
                 .filter(topic -> topic.partitions().stream()
-                        .anyMatch(state -> state.isr().isEmpty()))
+                        .anyMatch(state -> state.candidates().isEmpty()))
                 .map(TrashedTopic::name)
                 .toList();
         String lost = incomplete.isEmpty()

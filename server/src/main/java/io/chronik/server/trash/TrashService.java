@@ -106,7 +106,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     private static TrashEntry entry(TrashedTopic topic, TrashCopies copies, TrashStatus status) {
         Map<Integer, Set<Integer>> missing = copies.missing(topic.id());
         long lost = IntStream.range(0, topic.partitions().size())
-                .filter(index -> topic.partitions().get(index).isr().stream()
+                .filter(index -> topic.partitions().get(index).candidates().stream()
                         .allMatch(node -> missing.getOrDefault(node, Set.of()).contains(index)))
                 .count();
         return new TrashEntry(

@@ -1,11 +1,13 @@
 package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
+import io.chronik.replication.Partition;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.election.LogEndReporter;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
@@ -20,6 +22,7 @@ import io.chronik.server.replica.ReplicationMeter;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.common.requests.AssignReplicasToDirsResponse;
 
 /// A node's dealings with the controller: its session, the order in which it registers, and the channel for ISR
 /// changes, lost replicas and forwarded requests. It has no thread, socket or clock of its own, so real and
@@ -41,6 +44,7 @@ public final class ClusterMember {
             Consumer<Throwable> onFatal) {}
 
     private final int nodeId;
+    private final long sessionMs;
     private final Quorum quorum;
     private final Function<String, Lane> lanes;
     private final ControllerSession session;
@@ -51,6 +55,7 @@ public final class ClusterMember {
     public ClusterMember(
             SessionSettings settings, Quorum quorum, Environment environment, ControllerSession.Events events) {
         this.nodeId = settings.nodeId();
+        this.sessionMs = settings.sessionTimeoutMs();
         this.quorum = quorum;
         this.lanes = environment.lanes;
         this.session = new ControllerSession(
@@ -96,9 +101,20 @@ public final class ClusterMember {
         CompletableFuture<Void> replicasOpen = firstEpoch
                 .thenCompose(nodeEpoch -> replicas.enter(quorum.image, nodeEpoch))
                 .thenCompose(_ -> replicas.reportLost(lost))
+                .thenRun(() -> reportLogEnds(replicas))
                 .thenRun(session::onReplicasOpen);
         quorum.controller.onControllerChange(session::onLeader);
         CompletableFuture<Void> unfenced = session.start();
         return replicasOpen.thenCompose(_ -> unfenced);
+    }
+
+    private void reportLogEnds(PartitionRegistry replicas) {
+        quorum.image.addListener(new LogEndReporter(
+                nodeId,
+                session::epoch,
+                lanes.apply("log ends"),
+                Math.max(1, sessionMs / 4),
+                id -> replicas.find(id).map(Partition::view),
+                request -> channel.send(request, 2 * sessionMs, AssignReplicasToDirsResponse.class)));
     }
 }

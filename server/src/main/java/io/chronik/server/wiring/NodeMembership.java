@@ -57,6 +57,7 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
                         config.listeners(), ports, () -> OwnHost.of(config.cluster(), config.nodeId())),
                 config.rack(),
                 quorum.recoveredIndex(),
+                resources.store().cleanShutdown().foundEpoch(),
                 config.cluster().heartbeatMs(),
                 config.cluster().sessionTimeoutMs());
     }
@@ -75,6 +76,7 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
 
     @Override
     public void onRegistered(long nodeEpoch) {
+        resources.store().cleanShutdown().onRegistered(nodeEpoch);
         resources.lanes().workers().execute(() -> resources.directory().registered(nodeEpoch));
     }
 

@@ -50,6 +50,7 @@ class ControllerSessionTest {
                         new NodeImage.Endpoint("CONTROLLER", "PLAINTEXT", "n1", 9093)),
                 "r1",
                 41,
+                -1,
                 250,
                 sessionTimeoutMs);
     }

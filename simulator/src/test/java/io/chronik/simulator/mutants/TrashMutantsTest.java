@@ -21,8 +21,8 @@ class TrashMutantsTest {
         return List.of(
                 mutant(
                         "a replica that was out of sync is restored into the ISR",
-                        "RestoreDecision",
-                        "trashed.isr().stream()",
+                        "RestoredPartitions",
+                        "trashed.isr().stream().filter(complete::contains)",
                         "trashed.replicas().stream()"),
                 mutant("a restore keeps the leader epoch", "TrashCommandApplier", "lastEpoch + 1", "lastEpoch"),
                 mutant(

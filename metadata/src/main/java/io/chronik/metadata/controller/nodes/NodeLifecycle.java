@@ -12,6 +12,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancingTriggers;
+import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PartitionElections;
 import io.chronik.metadata.controller.partitions.UncleanElection;
@@ -65,10 +66,9 @@ public final class NodeLifecycle {
     /// it leads afterwards has a new leader epoch. Its node epoch is larger than any earlier one, and at most the
     /// index of its command in the log. A repeated request of the same process gets the same result.
     ///
-    /// The node leaves an ISR only if another member is `heard`, that is, known to be alive and not merely
-    /// unfenced. So when all nodes restart after all were killed, they all stay in the ISRs, and the first to be
-    /// unfenced leads. Otherwise each would leave the ISR to those yet to return, and only the last could lead,
-    /// which may never return.
+    /// The node stays a candidate for elections unless another ISR member is `heard`, that is, known to be
+    /// alive and not merely unfenced. Otherwise, after all nodes were killed, each would leave its partitions
+    /// to those yet to return, and only the last could lead, which may never return.
     ///
     /// @throws UnsupportedVersionException if the process does not support the cluster's metadata version
     /// @throws DuplicateBrokerRegistrationException if an unfenced node has this id and another data directory.
@@ -113,8 +113,11 @@ public final class NodeLifecycle {
                 before.map(NodeImage::draining).orElse(false),
                 lostData ? 0 : before.map(NodeImage::reportedIndex).orElse(0L),
                 process.metadataVersions());
-        ElectionRule rule =
-                lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
+        boolean clean = before.isEmpty() || before.get().epoch() == process.cleanEpoch();
+        ElectionRule rule = lostData
+                ? PartitionElections::onNewDisk
+                : (elections, nodeId) ->
+                        clean ? elections.onRegistered(nodeId, heard) : elections.onUncleanStart(nodeId, heard);
         List<Command> commands = new ArrayList<>(initialMetadataVersion(process));
         // First, so that no image shows the new disk as an in-sync replica of a trashed partition.
         if (lostData) commands.addAll(TrashCommand.onDataLost(image, process.nodeId()));
@@ -161,7 +164,8 @@ public final class NodeLifecycle {
     }
 
     private PartitionElections elections(ClusterImage of) {
-        return new PartitionElections(of, UncleanElection.allowed(catalog, of, settings));
+        return new PartitionElections(
+                of, UncleanElection.allowed(catalog, of, settings), new ElrPolicy(of, settings.effective(catalog, of)));
     }
 
     /// Unfences the registration `epoch` of a fenced node.

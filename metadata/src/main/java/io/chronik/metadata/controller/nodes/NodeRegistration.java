@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param incarnationId a new id for each process
 /// @param previousIndex the last metadata index on its disk before it contacted any other node, or [#UNKNOWN]
 /// @param metadataVersions the metadata versions that its release supports
+/// @param cleanEpoch the registration whose clean shutdown its disk has recorded, or [#UNKNOWN]
 public record NodeRegistration(
         int nodeId,
         Uuid directoryId,
@@ -18,10 +19,11 @@ public record NodeRegistration(
         List<NodeImage.Endpoint> endpoints,
         @Nullable String rack,
         long previousIndex,
-        MetadataVersions.Supported metadataVersions) {
+        MetadataVersions.Supported metadataVersions,
+        long cleanEpoch) {
     public static final long UNKNOWN = -1;
 
-    /// With the metadata versions of this release.
+    /// After an unclean start, with the metadata versions of this release.
     public NodeRegistration(
             int nodeId,
             Uuid directoryId,
@@ -36,7 +38,8 @@ public record NodeRegistration(
                 endpoints,
                 rack,
                 previousIndex,
-                MetadataVersions.OF_THIS_RELEASE.supported());
+                MetadataVersions.OF_THIS_RELEASE.supported(),
+                UNKNOWN);
     }
 
     public NodeRegistration {

@@ -111,7 +111,8 @@ public final class UnregisterNode {
                 leader,
                 state.leaderEpoch() + 1,
                 state.partitionEpoch() + 1,
-                state.uncleanEpoch());
+                state.uncleanEpoch(),
+                state.elr().without(nodeId));
         return Reassignments.next(reduced, mayLead).orElse(reduced);
     }
 

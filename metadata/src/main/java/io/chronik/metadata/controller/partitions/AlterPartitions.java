@@ -2,9 +2,12 @@ package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.Elr;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,26 +24,32 @@ import org.apache.kafka.common.protocol.Errors;
 /// AlterPartition: a leader changes the ISR of its partitions. The change is a compare-and-set on the leader epoch
 /// and the partition epoch. A replica joins only if its node still has the registration that the leader saw
 /// fetching. If the new ISR lets a reassignment advance, that happens in the same decision.
+///
+/// A leader that proposes the current ISR asks to drop the eligible leader replicas, so that it may commit.
 public final class AlterPartitions {
     private static final long UNKNOWN_EPOCH = -1;
 
     private final int sender;
+    private final ElrPolicy policy;
     private final List<Command> commands = new ArrayList<>();
     private ClusterImage image;
 
-    private AlterPartitions(int sender, ClusterImage image) {
+    private AlterPartitions(int sender, ClusterImage image, ElrPolicy policy) {
+        this.policy = policy;
         this.sender = sender;
         this.image = image;
     }
 
-    public static Decision<AlterPartitionResponseData> decide(AlterPartitionRequestData request, ClusterImage image) {
+    public static Decision<AlterPartitionResponseData> decide(
+            AlterPartitionRequestData request, ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
         boolean present = image.node(request.brokerId())
                 .filter(node -> node.epoch() == request.brokerEpoch() && !node.fenced())
                 .isPresent();
         if (!present) {
             return Decision.none(new AlterPartitionResponseData().setErrorCode(Errors.STALE_BROKER_EPOCH.code()));
         }
-        AlterPartitions decision = new AlterPartitions(request.brokerId(), image);
+        AlterPartitions decision = new AlterPartitions(
+                request.brokerId(), image, new ElrPolicy(image, settings.effective(catalog, image)));
         AlterPartitionResponseData response = new AlterPartitionResponseData();
         for (AlterPartitionRequestData.TopicData requested : request.topics()) {
             AlterPartitionResponseData.TopicData result =
@@ -70,8 +79,10 @@ public final class AlterPartitions {
         // In the order of the replicas, so that equal sets are equal lists.
         List<Integer> isr =
                 before.replicas().stream().filter(members::containsKey).toList();
-        if (!isr.equals(before.isr())) {
-            add(new Command.UpdateIsr(topicId, index, isr, before.leaderEpoch(), before.partitionEpoch() + 1));
+        boolean sameMembers = isr.size() == before.isr().size() && before.isr().containsAll(isr);
+        Elr elr = sameMembers ? Elr.NONE : policy.after(topic.get(), before, isr);
+        if (!isr.equals(before.isr()) || !elr.equals(before.elr())) {
+            add(new Command.UpdateIsr(topicId, index, isr, before.leaderEpoch(), before.partitionEpoch() + 1, elr));
         }
         advance(topicId, index);
         PartitionImage after = state(topicId, index);

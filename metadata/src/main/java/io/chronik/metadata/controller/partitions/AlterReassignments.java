@@ -150,7 +150,8 @@ public final class AlterReassignments {
                         settled.leader(),
                         settled.leaderEpoch(),
                         settled.partitionEpoch(),
-                        settled.uncleanEpoch()))
+                        settled.uncleanEpoch(),
+                        settled.elr()))
                 .orElseThrow(() -> new InvalidReplicaAssignmentException(
                         "None of the ISR members that would remain can become leader of the partition."));
         return Optional.of(Reassignments.next(onTheWay, mayLead)
@@ -168,6 +169,7 @@ public final class AlterReassignments {
                 done.leader(),
                 done.leaderEpoch(),
                 onTheWay.partitionEpoch(),
-                done.uncleanEpoch());
+                done.uncleanEpoch(),
+                done.elr());
     }
 }

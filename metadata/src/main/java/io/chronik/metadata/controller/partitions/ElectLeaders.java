@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.partitions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
 import java.util.Optional;
@@ -22,18 +23,21 @@ import org.apache.kafka.common.requests.ApiError;
 public final class ElectLeaders {
     private final ClusterImage image;
     private final ElectionType type;
+    private final LogEnds logs;
     private final PartitionElections elections;
     private final ElectionBatches elected = new ElectionBatches();
 
-    private ElectLeaders(ClusterImage image, ElectionType type) {
+    private ElectLeaders(ClusterImage image, ElectionType type, LogEnds logs) {
+        this.logs = logs;
         this.image = image;
         this.type = type;
         this.elections = new PartitionElections(image, _ -> true);
     }
 
     /// @throws InvalidRequestException for an unknown election type
-    public static Decision<ElectLeadersResponseData> decide(ElectLeadersRequestData request, ClusterImage image) {
-        ElectLeaders decision = new ElectLeaders(image, type(request.electionType()));
+    public static Decision<ElectLeadersResponseData> decide(
+            ElectLeadersRequestData request, ClusterImage image, LogEnds logs) {
+        ElectLeaders decision = new ElectLeaders(image, type(request.electionType()), logs);
         ElectLeadersResponseData response = new ElectLeadersResponseData();
         if (request.topicPartitions() == null) {
             for (TopicImage topic : new TreeMap<>(image.topicsByName()).values()) decision.all(topic, response);
@@ -98,7 +102,8 @@ public final class ElectLeaders {
 
     private ApiError unclean(TopicImage topic, int partition, PartitionImage state) {
         if (state.hasLeader()) return new ApiError(Errors.ELECTION_NOT_NEEDED);
-        Optional<Command.Election> election = elections.unclean(partition, state);
+        Optional<Command.Election> election =
+                elections.unclean(partition, state, logs.of(new PartitionKey(topic.id(), partition), state, image));
         if (election.isEmpty()) return new ApiError(Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         add(topic, election.get());
         return ApiError.NONE;

@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.Elr;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
@@ -10,10 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Elects leaders and adjusts ISRs after a node's state has changed. The leader is the first eligible ISR member in
 /// replica order. If there is none, the partition has no leader, unless the topic allows an unclean election. Then
 /// any eligible replica is elected, and the records that only the others had are lost.
+///
+/// A partition with eligible leader replicas gets its next leader from [LogComparison] instead.
 ///
 /// The leader epoch increases with every election, and also when the leader stays but has a new process. The given
 /// image must already show the node's new state.
@@ -26,6 +30,9 @@ public final class PartitionElections {
             /// Removes the node if another ISR member can lead. Otherwise all members stay: nothing is
             /// acknowledged until one of them returns, so whichever returns first has all the data.
             LEAVE_IF_OTHER_LEADS,
+            /// Removes the node, which may have lost records without noticing. It stays a candidate unless
+            /// another member is known to carry on.
+            DOUBT,
             /// Removes the node, which has lost its data.
             LEAVE
         }
@@ -33,8 +40,15 @@ public final class PartitionElections {
 
     private final ClusterImage image;
     private final Predicate<TopicImage> uncleanAllowed;
+    private final @Nullable ElrPolicy policy;
 
+    /// For elections that remove no replica from an ISR.
     public PartitionElections(ClusterImage image, Predicate<TopicImage> uncleanAllowed) {
+        this(image, uncleanAllowed, null);
+    }
+
+    public PartitionElections(ClusterImage image, Predicate<TopicImage> uncleanAllowed, @Nullable ElrPolicy policy) {
+        this.policy = policy;
         this.image = image;
         this.uncleanAllowed = uncleanAllowed;
     }
@@ -48,6 +62,12 @@ public final class PartitionElections {
     /// known to be alive, and not merely unfenced.
     public List<Command> onRegistered(int node, IntPredicate heard) {
         return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, true), heard);
+    }
+
+    /// Like [#onRegistered], if the previous process did not shut down cleanly.
+    public List<Command> onUncleanStart(int node, IntPredicate heard) {
+        if (!ElrPolicy.isEnabled(image)) return onRegistered(node, heard);
+        return after(new Event(node, Event.Isr.DOUBT, true), heard);
     }
 
     /// The node gives up the leaderships that others can take, and keeps the rest until it stops.
@@ -81,7 +101,7 @@ public final class PartitionElections {
 
     /// Elects another leader for one partition if the current one is not eligible.
     Optional<Command.Election> settled(TopicImage topic, int partition, PartitionImage before) {
-        return change(topic, partition, before, before.isr(), false);
+        return change(topic, partition, before, before.isr(), before.elr(), false);
     }
 
     /// Whether the preferred replica could lead but does not.
@@ -98,13 +118,18 @@ public final class PartitionElections {
                 before.isr(),
                 before.leaderEpoch() + 1,
                 before.partitionEpoch() + 1,
-                false);
+                false,
+                before.elr());
     }
 
-    /// Elects any eligible replica, preferably from the ISR. Empty if there is none.
-    Optional<Command.Election> unclean(int partition, PartitionImage before) {
+    /// Elects a live ISR member, or else the live replica with the best log. Empty if there is none.
+    Optional<Command.Election> unclean(int partition, PartitionImage before, List<LogEnd> logs) {
         int inSync = first(before.replicas(), before.isr());
-        int leader = inSync == PartitionImage.NO_LEADER ? first(before.replicas(), before.replicas()) : inSync;
+        int leader = inSync == PartitionImage.NO_LEADER
+                ? LogComparison.leastLoss(before, logs)
+                        .map(LogEnd::node)
+                        .orElseGet(() -> first(before.replicas(), before.replicas()))
+                : inSync;
         if (leader == PartitionImage.NO_LEADER) return Optional.empty();
         boolean unclean = inSync == PartitionImage.NO_LEADER;
         return Optional.of(new Command.Election(
@@ -113,7 +138,8 @@ public final class PartitionElections {
                 unclean ? List.of(leader) : before.isr(),
                 before.leaderEpoch() + 1,
                 before.partitionEpoch() + 1,
-                unclean));
+                unclean,
+                unclean ? Elr.NONE : before.elr()));
     }
 
     public boolean mayLead(int nodeId) {
@@ -124,8 +150,8 @@ public final class PartitionElections {
     /// A live node has lost one replica, or it is damaged.
     Optional<Command.Election> onLostReplica(int node, TopicImage topic, int partition, PartitionImage before) {
         List<Integer> others = without(node, before.isr());
-        if (others.equals(before.isr()) && before.leader() != node) return Optional.empty();
-        return change(topic, partition, before, others, before.leader() == node);
+        if (!before.isCandidate(node) && before.leader() != node) return Optional.empty();
+        return change(topic, partition, before, others, before.elr().without(node), before.leader() == node);
     }
 
     private List<Command> after(Event event) {
@@ -140,9 +166,11 @@ public final class PartitionElections {
                 int index = partition++;
                 if (!before.replicas().contains(event.node())) continue;
                 boolean newTerm = event.newProcess() && before.leader() == event.node();
-                change(topic, index, before, isr(event, before, heard), newTerm)
-                        .map(election ->
-                                event.isr() == Event.Isr.WITHOUT_FENCED ? withoutFenced(election, event) : election)
+                List<Integer> isr = isr(event, before, heard);
+                change(topic, index, before, isr, elr(event, topic, before, isr, heard), newTerm)
+                        .map(election -> event.isr() == Event.Isr.WITHOUT_FENCED
+                                ? withoutFenced(election, event, topic, before)
+                                : election)
                         .ifPresent(election -> batches.add(topic.id(), election));
             }
         }
@@ -154,11 +182,28 @@ public final class PartitionElections {
         return switch (event.isr()) {
             case WITHOUT_FENCED -> before.isr();
             case LEAVE -> others;
-            case LEAVE_IF_OTHER_LEADS ->
-                others.stream().anyMatch(other -> canKeepLeading(other, before) && heard.test(other))
-                        ? others
-                        : before.isr();
+            case DOUBT -> before.replicas().size() == 1 ? before.isr() : others;
+            case LEAVE_IF_OTHER_LEADS -> carriesOn(others, before, heard) ? others : before.isr();
         };
+    }
+
+    private boolean carriesOn(List<Integer> isr, PartitionImage before, IntPredicate heard) {
+        return isr.stream().anyMatch(member -> canKeepLeading(member, before) && heard.test(member));
+    }
+
+    private Elr elr(Event event, TopicImage topic, PartitionImage before, List<Integer> isr, IntPredicate heard) {
+        return switch (event.isr()) {
+            case WITHOUT_FENCED, LEAVE_IF_OTHER_LEADS -> elr(topic, before, isr);
+            case LEAVE -> before.elr().without(event.node());
+            case DOUBT ->
+                (carriesOn(isr, before, heard) ? elr(topic, before, isr) : before.outside(isr)).doubting(event.node());
+        };
+    }
+
+    /// Eligible replicas stay until a leader has shown that it is alive, by changing the ISR itself.
+    private Elr elr(TopicImage topic, PartitionImage before, List<Integer> isr) {
+        if (!before.elr().isEmpty()) return before.outside(isr);
+        return policy == null || isr.equals(before.isr()) ? Elr.NONE : policy.after(topic, before, isr);
     }
 
     private boolean canKeepLeading(int member, PartitionImage before) {
@@ -171,23 +216,26 @@ public final class PartitionElections {
                 : replicas;
     }
 
-    private Command.Election withoutFenced(Command.Election election, Event event) {
-        if (election.leader() != event.node()) return election;
+    private Command.Election withoutFenced(
+            Command.Election election, Event event, TopicImage topic, PartitionImage before) {
+        if (election.leader() != event.node() || election.unclean()) return election;
+        List<Integer> isr = election.isr().stream().filter(this::isUnfenced).toList();
         return new Command.Election(
                 election.partition(),
                 election.leader(),
-                election.isr().stream().filter(this::isUnfenced).toList(),
+                isr,
                 election.leaderEpoch(),
                 election.partitionEpoch(),
-                election.unclean());
+                false,
+                elr(topic, before, isr));
     }
 
     private Optional<Command.Election> change(
-            TopicImage topic, int partition, PartitionImage before, List<Integer> isr, boolean newTerm) {
+            TopicImage topic, int partition, PartitionImage before, List<Integer> isr, Elr elr, boolean newTerm) {
         int leader = leader(before, isr);
         List<Integer> nextIsr = isr;
         boolean unclean = false;
-        if (leader == PartitionImage.NO_LEADER && uncleanAllowed.test(topic)) {
+        if (leader == PartitionImage.NO_LEADER && elr.isEmpty() && uncleanAllowed.test(topic)) {
             // A replica that has just left the ISR is dead or has no data, so it is the last choice.
             List<Integer> eligible = before.replicas().stream()
                     .filter(replica -> isr.contains(replica) || !before.isr().contains(replica))
@@ -198,14 +246,15 @@ public final class PartitionElections {
             if (unclean) nextIsr = List.of(leader);
         }
         boolean elected = newTerm || leader != before.leader();
-        if (!elected && nextIsr.equals(before.isr())) return Optional.empty();
+        if (!elected && nextIsr.equals(before.isr()) && elr.equals(before.elr())) return Optional.empty();
         return Optional.of(new Command.Election(
                 partition,
                 leader,
                 nextIsr,
                 elected ? before.leaderEpoch() + 1 : before.leaderEpoch(),
                 before.partitionEpoch() + 1,
-                unclean));
+                unclean,
+                elr));
     }
 
     private int leader(PartitionImage before, List<Integer> isr) {

@@ -47,7 +47,8 @@ public final class Reassignments {
                 leader,
                 newTerm ? state.leaderEpoch() + 1 : state.leaderEpoch(),
                 state.partitionEpoch() + 1,
-                state.uncleanEpoch()));
+                state.uncleanEpoch(),
+                state.elr().filter(replicas::contains)));
     }
 
     public static List<Integer> without(List<Integer> replicas, List<Integer> others) {

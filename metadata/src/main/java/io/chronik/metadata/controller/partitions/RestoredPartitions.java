@@ -27,9 +27,10 @@ public final class RestoredPartitions {
         this.leaderEpoch = leaderEpoch;
     }
 
-    /// The state of a partition whose replicas `inSync`, at least one, have all its committed records. It has no
-    /// leader if all of those are down.
-    public PartitionImage clean(PartitionImage trashed, List<Integer> inSync) {
+    /// The state of a partition whose replicas `complete`, at least one, have all its committed records. It has no
+    /// leader yet if none of those is both alive and in the ISR.
+    public PartitionImage clean(PartitionImage trashed, List<Integer> complete) {
+        List<Integer> inSync = trashed.isr().stream().filter(complete::contains).toList();
         List<Integer> alive = inSync.stream().filter(elections::mayLead).toList();
         int leader = alive.contains(trashed.leader())
                 ? trashed.leader()
@@ -43,7 +44,8 @@ public final class RestoredPartitions {
                 leader,
                 leaderEpoch,
                 trashed.partitionEpoch() + 1,
-                trashed.uncleanEpoch());
+                trashed.uncleanEpoch(),
+                trashed.elr().filter(complete::contains));
         return Reassignments.next(state, elections::mayLead).orElse(state);
     }
 

@@ -189,7 +189,7 @@ public final class RecoveryPlanner {
         if (best.damaged()) return Status.DAMAGED;
         boolean inSync = holders.stream()
                 .filter(holder -> isRegisteredDisk(holder) && !holder.log(id).damaged())
-                .anyMatch(holder -> state.isr().contains(holder.nodeId()));
+                .anyMatch(holder -> state.isCandidate(holder.nodeId()));
         return inSync ? Status.IN_SYNC : Status.BEHIND;
     }
 

@@ -152,7 +152,8 @@ public final class RestoreDecision {
             IntPredicate hasData = node -> trashed.replicas().contains(node)
                     && image.node(node).isPresent()
                     && !request.missing().getOrDefault(node, Set.of()).contains(index);
-            List<Integer> inSync = trashed.isr().stream().filter(hasData::test).toList();
+            List<Integer> inSync =
+                    trashed.candidates().stream().filter(hasData::test).toList();
             if (inSync.isEmpty()) lost.add(index);
             restored.add(
                     inSync.isEmpty()
@@ -186,7 +187,7 @@ public final class RestoreDecision {
         for (int index = 0; index < restored.size(); index++) {
             if (restored.get(index).hasLeader()) continue;
             leaderless.add(index);
-            down.addAll(restored.get(index).isr());
+            down.addAll(restored.get(index).candidates());
         }
         if (leaderless.isEmpty()) return;
         warnings.add("There is no leader for " + named(leaderless) + " until an in-sync replica is back. Start node "

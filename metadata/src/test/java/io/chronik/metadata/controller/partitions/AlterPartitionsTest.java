@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import java.util.Arrays;
 import java.util.List;
@@ -136,8 +138,9 @@ class AlterPartitionsTest {
                         .setPartitions(List.of(partition(3, 7, "1:1"))));
 
         // When
-        AlterPartitionResponseData response =
-                AlterPartitions.decide(request, IMAGE).reply();
+        AlterPartitionResponseData response = AlterPartitions.decide(
+                        request, IMAGE, ControllerSettings.defaults(), new KafkaConfigCatalog())
+                .reply();
 
         // Then
         assertThat(response.topics())
@@ -218,7 +221,7 @@ class AlterPartitionsTest {
                 new AlterPartitionRequestData().setBrokerId(sender).setBrokerEpoch(epoch);
         request.topics()
                 .add(new AlterPartitionRequestData.TopicData().setTopicId(TOPIC).setPartitions(List.of(partition)));
-        return AlterPartitions.decide(request, image);
+        return AlterPartitions.decide(request, image, ControllerSettings.defaults(), new KafkaConfigCatalog());
     }
 
     /// `isr`: "node:epoch" of each member.

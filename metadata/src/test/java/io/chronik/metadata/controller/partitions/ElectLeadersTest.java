@@ -94,7 +94,8 @@ class ElectLeadersTest {
                 new ElectLeadersRequestData()
                         .setElectionType(ElectionType.PREFERRED.value)
                         .setTopicPartitions(null),
-                image);
+                image,
+                new LogEnds());
 
         // Then
         assertThat(decision.reply().replicaElectionResults().getFirst().partitionResult())
@@ -111,14 +112,15 @@ class ElectLeadersTest {
     @Test
     void unknownTopicsAndKindsAreRefused() {
         assertThat(error(decide(ElectionType.PREFERRED, "nobody", 0))).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThatThrownBy(() -> ElectLeaders.decide(new ElectLeadersRequestData().setElectionType((byte) 2), image))
+        assertThatThrownBy(() -> ElectLeaders.decide(
+                        new ElectLeadersRequestData().setElectionType((byte) 2), image, new LogEnds()))
                 .isInstanceOf(InvalidRequestException.class);
     }
 
     private Decision<ElectLeadersResponseData> decide(ElectionType type, String topic, int partition) {
         ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(type.value);
         request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)));
-        return ElectLeaders.decide(request, image);
+        return ElectLeaders.decide(request, image, new LogEnds());
     }
 
     private static PartitionImage partition(ClusterImage image, int index) {

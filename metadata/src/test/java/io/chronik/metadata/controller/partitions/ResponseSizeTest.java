@@ -33,7 +33,7 @@ class ResponseSizeTest {
                 .add(new TopicPartitions()
                         .setTopic(LONG_NAME)
                         .setPartitions(IntStream.range(0, PARTITIONS).boxed().toList()));
-        var answer = ElectLeaders.decide(request, nodes(1)).reply();
+        var answer = ElectLeaders.decide(request, nodes(1), new LogEnds()).reply();
         assertThat(sizeBytes(answer, 2)).isLessThan(LONG_NAME.length() + 100 * PARTITIONS);
     }
 

@@ -121,8 +121,8 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
                     .setLeaderEpoch(partition.leaderEpoch())
                     .setReplicaNodes(partition.replicas())
                     .setIsrNodes(partition.isr())
-                    .setEligibleLeaderReplicas(List.of())
-                    .setLastKnownElr(List.of())
+                    .setEligibleLeaderReplicas(partition.elr().eligible())
+                    .setLastKnownElr(partition.elr().lastKnown())
                     .setOfflineReplicas(partition.replicas().stream()
                             .filter(replica ->
                                     image.node(replica).map(NodeImage::fenced).orElse(true))

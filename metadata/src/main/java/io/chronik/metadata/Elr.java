@@ -1,0 +1,69 @@
+package io.chronik.metadata;
+
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/// The replicas outside a partition's ISR that have acknowledged every committed record (KIP-966). That stays
+/// true because a leader commits nothing while there are any (ADR 0117).
+///
+/// @param eligible the eligible leader replicas
+/// @param lastKnown those that have had an unclean start since, and may have lost records without noticing
+public record Elr(List<Integer> eligible, List<Integer> lastKnown) {
+    public static final Elr NONE = new Elr(List.of(), List.of());
+
+    public Elr {
+        eligible = List.copyOf(eligible);
+        lastKnown = List.copyOf(lastKnown);
+    }
+
+    /// Shares [#NONE], which nearly every partition has.
+    public static Elr of(List<Integer> eligible, List<Integer> lastKnown) {
+        return eligible.isEmpty() && lastKnown.isEmpty() ? NONE : new Elr(eligible, lastKnown);
+    }
+
+    /// Whether `command` names any such replica.
+    public static boolean isIn(Command command) {
+        Stream<Elr> all = switch (command) {
+            case Command.CreateTopic create -> create.partitions().stream().map(PartitionImage::elr);
+            case Command.AddPartitions add -> add.partitions().stream().map(PartitionImage::elr);
+            case TrashCommand.SetTrashedPartitions set ->
+                set.partitions().stream().map(PartitionImage::elr);
+            case Command.AssignPartition assign -> Stream.of(assign.state().elr());
+            case Command.UpdateIsr update -> Stream.of(update.elr());
+            case Command.SetPartitionLeader elections ->
+                elections.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(Command.Election::elr);
+            default -> Stream.empty();
+        };
+        return !all.allMatch(Elr::isEmpty);
+    }
+
+    public boolean isEmpty() {
+        return eligible.isEmpty() && lastKnown.isEmpty();
+    }
+
+    public boolean contains(int node) {
+        return eligible.contains(node) || lastKnown.contains(node);
+    }
+
+    public Elr filter(IntPredicate stays) {
+        if (isEmpty()) return NONE;
+        return of(
+                eligible.stream().filter(stays::test).toList(),
+                lastKnown.stream().filter(stays::test).toList());
+    }
+
+    public Elr without(int node) {
+        return filter(member -> member != node);
+    }
+
+    /// `node` has had an unclean start.
+    public Elr doubting(int node) {
+        if (!eligible.contains(node)) return this;
+        return of(
+                without(node).eligible,
+                Stream.concat(lastKnown.stream(), Stream.of(node)).toList());
+    }
+}

@@ -1,0 +1,137 @@
+package io.chronik.metadata.controller.partitions;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance.PartitionKey;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.Decision;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Elects the leaders of partitions that have no live ISR member, by comparing their replicas' logs (ADR 0117).
+///
+/// Every candidate has acknowledged all committed records, but one that had an unclean start may have lost some.
+/// At most one machine is wrong, so the newer log of any two candidates is complete.
+public final class LogComparison {
+    private static final Comparator<LogEnd> NEWEST_LAST = Comparator.comparingInt(LogEnd::lastEpoch)
+            .thenComparingLong(LogEnd::endOffset)
+            .thenComparing(LogEnd::isIntact);
+
+    /// @param liveMs how long to wait for the log of a live replica
+    /// @param absentMs how long a single candidate waits for a second one; negative for ever
+    public record Waits(long liveMs, long absentMs) {}
+
+    private final ClusterImage image;
+    private final Waits waits;
+    private final ElrPolicy policy;
+    private final Predicate<TopicImage> uncleanAllowed;
+    private final List<String> unconfirmed = new ArrayList<>();
+
+    public LogComparison(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, Waits waits) {
+        this.image = image;
+        this.waits = waits;
+        this.policy = new ElrPolicy(image, settings.effective(catalog, image));
+        this.uncleanAllowed = UncleanElection.allowed(catalog, image, settings);
+    }
+
+    /// The reply names the partitions whose leader could not be compared with another candidate.
+    public Decision<List<String>> decide(Collection<PartitionKey> partitions, LogEnds ends) {
+        ElectionBatches batches = new ElectionBatches();
+        for (PartitionKey key : partitions) {
+            PartitionImage state = key.in(image).orElse(null);
+            if (state == null || state.hasLeader() || state.elr().isEmpty()) continue;
+            elect(image.topic(key.topicId()).orElseThrow(), key.partition(), state, ends.of(key, state, image))
+                    .ifPresent(election -> batches.add(key.topicId(), election));
+        }
+        return new Decision<>(batches.commands(), List.copyOf(unconfirmed));
+    }
+
+    private Optional<Command.Election> elect(TopicImage topic, int index, PartitionImage state, List<LogEnd> logs) {
+        long live = state.replicas().stream()
+                .filter(node -> image.node(node).filter(NodeImage::mayLead).isPresent())
+                .count();
+        boolean hasWaited = logs.stream().anyMatch(log -> log.waitedMs() >= waits.liveMs());
+        if (logs.size() < live && !hasWaited) return Optional.empty();
+
+        List<LogEnd> candidates =
+                logs.stream().filter(log -> state.isCandidate(log.node())).toList();
+        LogEnd best = best(state, logs).orElse(null);
+        if (best != null && isConfirmed(state, candidates))
+            return Optional.of(clean(topic, index, state, best, candidates));
+        if (uncleanAllowed.test(topic)) {
+            return hasWaited
+                    ? new PartitionElections(image, uncleanAllowed).unclean(index, state, logs)
+                    : Optional.empty();
+        }
+        if (best == null || !mayLeadAlone(best)) return Optional.empty();
+        unconfirmed.add(topic.name() + "-" + index);
+        return Optional.of(clean(topic, index, state, best, candidates));
+    }
+
+    private static boolean isConfirmed(PartitionImage state, List<LogEnd> candidates) {
+        return candidates.size() >= Math.min(2, state.candidates().size())
+                || candidates.stream().anyMatch(log -> state.elr().eligible().contains(log.node()));
+    }
+
+    /// A node that stays away is taken for the one bad machine, unless this log shows that its own machine is.
+    private boolean mayLeadAlone(LogEnd log) {
+        return waits.absentMs() >= 0 && log.waitedMs() >= waits.absentMs() && log.isIntact();
+    }
+
+    /// The best candidate. Empty if each lacks records that some replica knows to be committed.
+    private static Optional<LogEnd> best(PartitionImage state, List<LogEnd> logs) {
+        List<LogEnd> complete = complete(state, logs)
+                .filter(log -> state.isCandidate(log.node()))
+                .toList();
+        return complete.stream()
+                .max(Comparator.<LogEnd, Boolean>comparing(log -> isRepairable(log, complete))
+                        .thenComparing(NEWEST_LAST));
+    }
+
+    /// Damaged records that no other candidate has were never committed, and must not become so.
+    private static boolean isRepairable(LogEnd log, List<LogEnd> all) {
+        return log.isIntact()
+                || all.stream()
+                        .anyMatch(other -> other.node() != log.node() && other.endOffset() >= log.damageEndOffset());
+    }
+
+    private static Stream<LogEnd> complete(PartitionImage state, List<LogEnd> logs) {
+        // A high watermark from before an unclean election means nothing any more.
+        long committed = logs.stream()
+                .filter(log -> state.isCandidate(log.node()) || log.lastEpoch() >= state.uncleanEpoch())
+                .mapToLong(LogEnd::highWatermark)
+                .max()
+                .orElse(0);
+        return logs.stream().filter(log -> log.endOffset() >= committed);
+    }
+
+    /// The choice of an unclean election.
+    static Optional<LogEnd> leastLoss(PartitionImage state, List<LogEnd> logs) {
+        return best(state, logs).or(() -> complete(state, logs).max(NEWEST_LAST));
+    }
+
+    private Command.Election clean(
+            TopicImage topic, int index, PartitionImage state, LogEnd best, List<LogEnd> candidates) {
+        List<Integer> isr = candidates.stream()
+                .filter(log -> log.equals(best) || (log.isSameAs(best) && log.isIntact()))
+                .map(LogEnd::node)
+                .toList();
+        return new Command.Election(
+                index,
+                best.node(),
+                isr,
+                state.leaderEpoch() + 1,
+                state.partitionEpoch() + 1,
+                false,
+                policy.after(topic, state, isr));
+    }
+}

@@ -1,0 +1,6 @@
+/// What a node tells the controller so that it elects no replica that has lost records: whether its last
+/// shutdown was clean, and how its logs end where a partition has no leader (ADR 0117).
+@NullMarked
+package io.chronik.server.election;
+
+import org.jspecify.annotations.NullMarked;
