@@ -19,7 +19,7 @@ public sealed interface FetchResult {
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
     /// The fetch offset is outside the leader's log, [leaderStartOffset, leaderEndOffset].
-    /// `producers` is their state at that start offset, if the records before it are in the object store.
+    /// `producers` is their state at that start offset, if the follower must restart its log there.
     record OutOfRange(long fetchId, long leaderStartOffset, long leaderEndOffset, Optional<ProducerSnapshot> producers)
             implements FetchResult {}
 

@@ -237,6 +237,7 @@ final class Following implements ReplicaRole {
                     .log(
                             "truncating records that may have been committed: the leader from an unclean election does not have them");
         }
+        replica.uncommit(endOffset);
         replica.log.truncateTo(endOffset);
         long newEndOffset = replica.log.view().endOffset();
         replica.uncommit(newEndOffset);
@@ -253,7 +254,6 @@ final class Following implements ReplicaRole {
                 .addKeyValue("uncleanEpoch", replica.assignment().uncleanEpoch())
                 .log("committed records are lost: the leader from an unclean election does not have them");
         replica.peers.onCommittedLost(replica.id, fromOffset, toOffset);
-        replica.uncommit(fromOffset);
     }
 
     private void stayStuck(long endOffset) {

@@ -333,7 +333,7 @@ final class Leading implements ReplicaRole {
             }
         }
         boolean inside = position.fetchOffset() >= log.startOffset() && position.fetchOffset() <= log.endOffset();
-        boolean skipsRecords = view.remote().isServed()
+        boolean skipsRecords = assignment.followersAdoptProducers()
                 && (position.fetchOffset() < log.startOffset() || mayDivergeBelowStart(position, view));
         if (inside && !skipsRecords) return Optional.empty();
         return Optional.of(new FollowerCheck.OutOfRange(

@@ -105,6 +105,12 @@ public final class Partition {
         replica.subscribers().remove(subscriber);
     }
 
+    /// `forget` durably removes the stored high watermark. It runs when a lower one has been published, which
+    /// only an unclean election causes. Call this before the first assignment.
+    public void onUncommit(Runnable forget) {
+        replica.onUncommit(forget);
+    }
+
     /// Calls `listener` after every append as the leader.
     public void addEndListener(LogEndListener listener) {
         replica.endListeners().add(listener);

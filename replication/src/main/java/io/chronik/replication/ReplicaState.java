@@ -34,6 +34,8 @@ final class ReplicaState {
     /// The leader epoch in which the high watermark last advanced.
     private int highWatermarkEpoch;
 
+    private Runnable forgetCheckpoint = () -> {};
+    private boolean checkpointTooHigh;
     private long lastFetchId;
     private long nextExpiryMs = Long.MAX_VALUE;
     private volatile PartitionView view;
@@ -176,9 +178,20 @@ final class ReplicaState {
         publish();
     }
 
-    /// Lowers the high watermark to at most `endOffset` after a truncation.
+    void onUncommit(Runnable forget) {
+        forgetCheckpoint = forget;
+    }
+
+    /// Lowers the high watermark to at most `endOffset`. Call it before the truncation: after a crash, a
+    /// checkpoint above the log's end would pass for a loss, and one below it would commit other records.
     void uncommit(long endOffset) {
-        highWatermark = Math.min(highWatermark, endOffset);
+        if (endOffset < highWatermark) {
+            highWatermark = endOffset;
+            checkpointTooHigh = true;
+            publish();
+        }
+        if (checkpointTooHigh) forgetCheckpoint.run();
+        checkpointTooHigh = false;
     }
 
     /// Everything below `offset`, which is in the log, was committed and has been deleted.

@@ -3,6 +3,8 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.config.LogSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -124,6 +126,47 @@ class FollowingPartitionTest extends OneReplica {
         assertThat(partition.view().log().endOffset()).isZero();
         assertThat(partition.view().highWatermark()).isZero();
         assertThat(peers.lost).containsExactly("0..1");
+    }
+
+    @Test
+    void theStoredHighWatermarkIsForgottenBeforeCommittedRecordsAreTruncated() {
+        // Given
+        List<String> forgottenAt = new ArrayList<>();
+        partition.onUncommit(() -> forgottenAt.add(partition.view().highWatermark() + " of "
+                + partition.view().log().endOffset()));
+        followWithTwoRecords();
+        partition.assign(new Assignment(List.of(SELF, OTHER), List.of(OTHER), OTHER, 2, 2, 2));
+
+        // When
+        partition.onFetched(new FetchResult.Diverged(peers.lastPoint().fetchId(), 0, 0));
+
+        // Then
+        assertThat(forgottenAt).containsExactly("0 of 2");
+    }
+
+    @Test
+    void aBatchThatDivergedBelowTheLeadersStartIsWrittenWhenItIsRetried() {
+        // Given
+        partition.assign(led(SELF, 1, 1, SELF, OTHER));
+        partition.append(Batches.idempotent(7, 0, 0, "uncommitted"), Acks.ALL, TIMEOUT_MS, _ -> {});
+        partition.assign(led(OTHER, 2, 2, OTHER));
+        Partition successor = open(LogSettings.defaults(), 1);
+        successor.assign(led(SELF, 2, 2, SELF));
+        successor.append(Batches.of(1_000, "other"), Acks.ALL, TIMEOUT_MS, _ -> {});
+        syncer.runRound();
+        var _ = successor.deleteRecordsBefore(1);
+
+        // When
+        if (successor.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0))
+                instanceof FollowerCheck.OutOfRange(long start, long end, var producers)) {
+            partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), start, end, producers));
+        }
+        partition.assign(led(SELF, 3, 3, SELF));
+        partition.append(Batches.idempotent(7, 0, 0, "uncommitted"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+
+        // Then
+        assertThat(((AppendOutcome.Committed) answers.getLast()).baseOffset()).isEqualTo(1);
     }
 
     @Test

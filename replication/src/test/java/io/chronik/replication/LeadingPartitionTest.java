@@ -273,4 +273,20 @@ class LeadingPartitionTest extends OneReplica {
         syncer.runRound();
         return answers.getFirst();
     }
+
+    @Test
+    void nothingIsCommittedUntilTheControllerHasDroppedTheEligibleReplicas() {
+        // Given a controller with a higher min.insync.replicas than this leader's
+        partition.assign(new Assignment(List.of(SELF, OTHER), List.of(SELF), SELF, 1, 1, -1, null, 0, true, true));
+
+        // When
+        partition.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+
+        // Then
+        assertThat(answers).isEmpty();
+        assertThat(peers.proposals.getLast().replicas()).containsExactly(SELF);
+        partition.assign(led(SELF, 1, 2, SELF));
+        assertThat(answers).singleElement().isInstanceOf(AppendOutcome.Committed.class);
+    }
 }

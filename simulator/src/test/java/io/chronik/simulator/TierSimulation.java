@@ -58,11 +58,7 @@ public final class TierSimulation {
         cluster.clients().forEach(SimulatedClient::stop);
         cluster.transactions().ids().forEach(TransactionalId::stop);
         runWhile(cluster, "a producer waits", () -> tiers.hasLostRecords() ? Optional.empty() : anyProducer(cluster));
-        runWhile(
-                cluster,
-                "a replica does not catch up",
-                () -> needsElection(cluster, tiers) ? Optional.empty() : anyIncompleteIsr(cluster));
-        if (needsElection(cluster, tiers)) return new Result(cluster.digest().hex(), tiers.situations());
+        runWhile(cluster, "a replica does not catch up", () -> anyIncompleteIsr(cluster));
         runWhile(cluster, "S8: the copy is not finished", tiers::anyUnfinishedCopy);
         runWhile(cluster, "S8: garbage is not collected", tiers::anyGarbage);
         runWhile(cluster, "S8: the log cannot be read", tiers::anyUnreadReplica);
@@ -74,14 +70,6 @@ public final class TierSimulation {
         if (cluster.clients().stream().anyMatch(SimulatedClient::waits)) return Optional.of("for a batch");
         boolean rests = cluster.transactions().ids().stream().allMatch(TransactionalId::rests);
         return rests ? Optional.empty() : Optional.of("for its transaction");
-    }
-
-    /// A replica that an unclean election has truncated can crash while its checkpoint still has the old high
-    /// watermark. It then reports its log as lost. If it was the whole ISR, the partition needs a second unclean
-    /// election, which the twin cannot follow.
-    private static boolean needsElection(Cluster cluster, SimulatedTiers tiers) {
-        return tiers.hasLostRecords()
-                && cluster.topics().partition(cluster.image(), 0).isr().isEmpty();
     }
 
     private static Optional<String> anyIncompleteIsr(Cluster cluster) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
@@ -27,6 +28,8 @@ public final class HighWatermarks {
     private final CheckpointFile file;
     private final Map<String, Long> known = new HashMap<>();
     private boolean changed;
+    /// A removal is not durable yet.
+    private boolean forgetting;
 
     private HighWatermarks(CheckpointFile file) {
         this.file = file;
@@ -58,9 +61,12 @@ public final class HighWatermarks {
     /// Removes a partition and rewrites the file immediately. Call it when the partition's log is replaced, because
     /// the old value would be too high for the new log.
     public synchronized void forget(Uuid topicId, int partition) throws IOException {
-        if (known.remove(PartitionDirectory.name(topicId, partition)) == null) return;
+        forgetting |= known.remove(PartitionDirectory.name(topicId, partition)) != null;
+        if (!forgetting) return;
         changed = true;
         write();
+        file.disk().syncDirectory(Objects.requireNonNull(file.path().getParent()));
+        forgetting = false;
     }
 
     /// Removes a partition that is permanently deleted. The file can wait for the next [#write()].

@@ -9,6 +9,7 @@ import io.chronik.replication.PartitionView;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,11 +57,16 @@ public final class PartitionMaintenance {
     }
 
     /// Writes the high watermark checkpoint.
-    public void writeHighWatermarks() {
+    public synchronized void writeHighWatermarks() {
         for (Partition partition : partitions) {
             store.noteHighWatermark(partition.id(), partition.view().highWatermark());
         }
         store.writeHighWatermarks();
+    }
+
+    /// Waits for a checkpoint that may have read the former value.
+    synchronized void forgetHighWatermark(TopicIdPartition id) {
+        store.forgetHighWatermark(id);
     }
 
     /// Only one feature can guard removals. Call it in the install phase.

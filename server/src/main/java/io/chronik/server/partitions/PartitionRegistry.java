@@ -291,6 +291,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                 if (offline.staysClosed(id)) continue;
                 Optional<Partition> partition = opener.open(id, topicSettings, formerTopics.contains(id.topic()));
                 if (partition.isEmpty()) continue;
+                partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
                 partitions.put(id, partition.get());
                 offline.remove(id);
                 afterOpening(partition.get());

@@ -5,6 +5,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Assignment;
+import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
@@ -60,6 +61,28 @@ final class RoleAssigner {
         for (LeadershipListener listener : listeners) {
             if (view.leading()) listener.onLeading(partition, view.leaderEpoch());
             else listener.onNotLeading(partition, view.leaderEpoch());
+        }
+        if (view.role() == PartitionView.Role.IDLE && view.assignment().leader() != Assignment.NO_LEADER) {
+            partition.addListener(new LateLeadership(partition, view.leaderEpoch()));
+        }
+    }
+
+    /// Waits for an elected replica whose log was not ready to lead.
+    private final class LateLeadership implements HighWatermarkListener {
+        private final Partition partition;
+        private final int leaderEpoch;
+
+        LateLeadership(Partition partition, int leaderEpoch) {
+            this.partition = partition;
+            this.leaderEpoch = leaderEpoch;
+        }
+
+        @Override
+        public void onChange(PartitionView view) {
+            boolean sameEpoch = view.leaderEpoch() == leaderEpoch;
+            if (sameEpoch && !view.leading()) return;
+            partition.removeListener(this);
+            if (sameEpoch) notifyListeners(partition);
         }
     }
 

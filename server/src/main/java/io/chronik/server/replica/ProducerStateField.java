@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/// The state of a tiered partition's producers at the leader's local start offset, as a tagged field of an
+/// The state of a partition's producers at the leader's local start offset, as a tagged field of an
 /// OFFSET_OUT_OF_RANGE response to a follower. The follower copies only the local tail, and could otherwise not
 /// recognize the retry of an older batch once it leads.
 final class ProducerStateField {
