@@ -81,7 +81,8 @@ final class Nemesis {
     /// A node that is in no in-sync set comes back with an empty disk. (While it is in one, nobody could tell its loss
     /// from a second fault that leaves it as the last member.)
     void loseDisk() {
-        SimulatedNode node = chance.pick(cluster.nodes());
+        SimulatedNode node =
+                cluster.badMachine().exists() ? cluster.badMachine().node() : chance.pick(cluster.nodes());
         if (!node.isUp()) return;
         node.powerCut();
         loseDiskWhenOutOfSync(node, 20);

@@ -18,6 +18,7 @@ public final class BadMachine {
     private final Cluster cluster;
     private final long seed;
     private final List<MachineFault> faults = new ArrayList<>();
+    private int losingNode = -1;
     private boolean over;
 
     public BadMachine(Cluster cluster, long seed) {
@@ -27,6 +28,9 @@ public final class BadMachine {
 
     public void start() {
         // Disk contents
+        add(LostTail.NAME, LostTail::new);
+
+        if (!faults.isEmpty()) losingNode = node().id();
 
         // Disk behaviour and network
 
@@ -55,6 +59,11 @@ public final class BadMachine {
         return ONLY.isEmpty()
                 ? new SeededRandom(seed, "has " + name).percent(PERCENT_OF_SEEDS)
                 : List.of(ONLY.split(",", -1)).contains(name);
+    }
+
+    /// Whether the disk of `node` may lack what it has synced.
+    public boolean mayLoseData(int node) {
+        return node == losingNode;
     }
 
     public SimulatedNode node() {

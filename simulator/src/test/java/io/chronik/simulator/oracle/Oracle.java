@@ -213,6 +213,7 @@ public final class Oracle {
     /// Every member of the in-sync set holds `batches`, as far as they were not deleted.
     private void checkInSync(OfPartition partition, PartitionImage state, List<Batch> batches, String why) {
         for (int member : state.isr()) {
+            if (cluster.badMachine().mayLoseData(member)) continue;
             for (Batch batch : batches) {
                 if (batch.endOffset() <= partition.startOffset) continue;
                 Batch held = partition.on(member).at(batch.baseOffset());
@@ -283,7 +284,7 @@ public final class Oracle {
         for (Batch batch : committed.subList(begin, end)) {
             if (batch.endOffset() <= partition.startOffset || batch.endOffset() <= position.logStartOffset()) continue;
             PartitionImage state = state(partition);
-            if (!state.isr().contains(node)) return;
+            if (!state.isr().contains(node) || cluster.badMachine().mayLoseData(node)) return;
             check(
                     partition.on(node).holds(batch) || cluster.faults().journal(),
                     "O6: node %d fetches from %d and does not hold %s durably",
@@ -327,7 +328,9 @@ public final class Oracle {
         int copies = 0;
         for (SimulatedNode node : cluster.nodes()) {
             // A disk that is gone has perhaps held it.
-            if (node.hasLostDisk() || partition.on(node.id()).holds(batch)) copies++;
+            if (node.hasLostDisk()
+                    || cluster.badMachine().mayLoseData(node.id())
+                    || partition.on(node.id()).holds(batch)) copies++;
         }
         int promised = Math.min(
                 cluster.topics().minInSync(cluster.image(), partition.index),

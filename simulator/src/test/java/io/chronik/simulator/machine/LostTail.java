@@ -1,0 +1,54 @@
+package io.chronik.simulator.machine;
+
+import io.chronik.log.SimulatedDisk;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.SimulatedNode;
+import io.chronik.simulator.environment.SeededRandom;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+/// The machine loses power, often together with all others, and its disk turns out to have dropped the newest
+/// bytes that it had reported as synced. What is left looks like a torn tail.
+record LostTail(BadMachine machine, SeededRandom chance) implements MachineFault {
+    static final String NAME = "lost-tail";
+
+    @Override
+    public void start() {
+        machine.every(chance.between(300, 900), chance, this::cutPower);
+    }
+
+    private void cutPower() {
+        if (!machine.node().isUp()) return;
+        Cluster cluster = machine.cluster();
+        for (SimulatedNode node : chance.percent(60) ? cluster.nodes() : List.of(machine.node())) {
+            if (!node.isUp()) continue;
+            node.powerCut();
+            cluster.time().afterMs(chance.between(1, node.id() == machine.node().id() ? 30 : 250), node::start);
+        }
+        for (int index = 0; index < cluster.topics().count(); index++) {
+            if (hasSecondCopy(cluster, index))
+                loseTail(machine.node().disk(), machine.node().directory(index));
+        }
+    }
+
+    private boolean hasSecondCopy(Cluster cluster, int index) {
+        PartitionImage state = cluster.topics().partition(cluster.image(), index);
+        return cluster.topics().minInSync(cluster.image(), index) > 1
+                && state.candidates().size() > 1
+                && !state.moving();
+    }
+
+    private void loseTail(SimulatedDisk disk, Path directory) {
+        List<String> segments = disk.list(directory).stream()
+                .filter(name -> name.endsWith(".log"))
+                .toList();
+        if (segments.isEmpty()) return;
+        Path file = directory.resolve(segments.getLast());
+        byte[] content = disk.content(file);
+        int left = Math.max(0, content.length - (int) chance.between(1, 400));
+        machine.cluster().trace("%s loses its bytes from %d on", file, left);
+        disk.replace(file, Arrays.copyOf(content, left));
+    }
+}
