@@ -35,6 +35,7 @@ final class CompactionDriver {
     private final CheckpointSchedule checkpoints;
     private final Runnable publish;
     private @Nullable SegmentCompaction running;
+    private volatile boolean discarding;
 
     /// The log has been compacted below this offset.
     private long cleanEndOffset;
@@ -59,10 +60,15 @@ final class CompactionDriver {
         return cleanEndOffset;
     }
 
+    /// Whether a compaction has output files, whose names a repair uses too.
+    boolean isBusy() {
+        return running != null || discarding;
+    }
+
     /// Prepares a compaction of the sealed, fsynced segments below `lastStableOffset`, if one is due.
     Optional<Compaction> prepare(
             LogSettings settings, long lastStableOffset, LogView log, ProducerStates producers, long nowMs) {
-        if (!settings.compaction().enabled() || running != null) return Optional.empty();
+        if (!settings.compaction().enabled() || isBusy()) return Optional.empty();
         if (!context.damage().ranges().isEmpty()) return Optional.empty();
         segments.rollWhenOld(settings, nowMs);
         CompactionPolicy policy = new CompactionPolicy(
@@ -84,7 +90,11 @@ final class CompactionDriver {
         running = null;
         Optional<CompactionSwap> swap = finished.result();
         if (swap.isEmpty() || !logIsIntact || !segments.beginWith(finished.sources())) {
-            context.services().background().execute(finished::discard);
+            discarding = true;
+            context.services().background().execute(() -> {
+                finished.discard();
+                discarding = false;
+            });
             return 0;
         }
         return replace(finished.sources(), swap.get(), epochs);

@@ -220,7 +220,7 @@ public final class FileLogStore implements LogStore {
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         recoveries.acquireUninterruptibly();
         try {
-            PartitionLog log = LogOpener.open(id, services, settings, nowMs, open::remove);
+            PartitionLog log = LogOpener.open(id, services, settings, writtenHighWatermark(id), nowMs, open::remove);
             open.add(log);
             return log;
         } catch (IOException | LogDamaged e) {

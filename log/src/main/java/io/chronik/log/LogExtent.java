@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.repair.SegmentRepair;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -70,5 +71,10 @@ final class LogExtent {
         startOffset = offset;
         endOffset = offset;
         epochs = LeaderEpochHistory.EMPTY;
+    }
+
+    /// A repair has added batches, whose leader epochs may have been unknown.
+    void onRepaired(SegmentRepair repair) {
+        epochs = repair.corrected(epochs).from(startOffset);
     }
 }

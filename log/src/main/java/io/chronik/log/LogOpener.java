@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// Recovers one log and assembles its parts.
+/// Recovers one log and assembles its parts. `highWatermark` is the checkpointed one, or 0.
 final class LogOpener {
     private LogOpener() {}
 
@@ -20,17 +20,19 @@ final class LogOpener {
             TopicIdPartition id,
             LogServices services,
             LogSettings settings,
+            long highWatermark,
             long nowMs,
             Consumer<PartitionLog> onClosed)
             throws IOException {
         PartitionDirectory directory = new PartitionDirectory(services.disk(), services.partitions(), id);
-        return open(directory, services, settings, nowMs, onClosed);
+        return open(directory, services, settings, highWatermark, nowMs, onClosed);
     }
 
     static SegmentedLog open(
             PartitionDirectory directory,
             LogServices services,
             LogSettings settings,
+            long highWatermark,
             long nowMs,
             Consumer<PartitionLog> onClosed)
             throws IOException {
@@ -41,8 +43,9 @@ final class LogOpener {
         LogFiles files = new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage);
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);
-        LogRecovery.Recovered recovered =
-                recovery.run(services.closedLogs().take(directory.topicId(), directory.partition()));
+        LogRecovery.Recovered recovered = recovery.run(
+                services.closedLogs().take(directory.topicId(), directory.partition()),
+                settings.durability() == LogSettings.Durability.FSYNC ? highWatermark : 0);
         return new SegmentedLog(new LogContext(services, files), settings, recovered, onClosed);
     }
 }

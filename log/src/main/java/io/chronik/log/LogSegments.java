@@ -4,16 +4,16 @@ import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.SegmentFile;
 import io.chronik.log.file.Tail;
 import io.chronik.log.file.Tails;
 import io.chronik.log.read.LogState;
-import io.chronik.log.segment.DamagedRanges;
+import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.RollPolicy;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentIndexes;
-import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -128,9 +128,21 @@ final class LogSegments {
         Segment last = last();
         if (last == null || rolled) return add(endOffset, nowMs);
         if (!last.isOpen()) last.open(indexes.of(last));
-        if (!RollPolicy.rollsBefore(last, settings, batches, nowMs)) return last;
+        if (!RollPolicy.rollsBefore(last, settings, batches, nowMs) && !reportIfCut(last)) return last;
         roll();
         return add(endOffset, nowMs);
+    }
+
+    /// A log that has been idle checks that its file is still complete before it appends to it.
+    private boolean reportIfCut(Segment last) throws IOException {
+        if (last.file().recent() != null || last.file().tail() != null || last.isEmpty()) return false;
+        Path path = last.file().path();
+        long sizeBytes = context.disk().exists(path) ? context.disk().size(path) : 0;
+        if (sizeBytes >= last.sizeBytes()) return false;
+        try (BatchCursor cursor = context.files().cursor(last, LeaderEpochHistory.EMPTY)) {
+            cursor.seek(last.nextOffset() - 1);
+            return cursor.nextFrom(last.nextOffset() - 1) && cursor.hole() != null;
+        }
     }
 
     /// Without an fsync, an acknowledgement promises that the records are in the page cache.
@@ -258,7 +270,7 @@ final class LogSegments {
         indexes.files().delete(segment.baseOffset());
     }
 
-    /// Replaces `sources`, the oldest segments, with the outputs of `swap`. Returns the renamed source files for
+    /// Replaces `sources`, which are adjacent, with the outputs of `swap`. Returns the renamed source files for
     /// [#deleteReplaced].
     List<Path> replace(List<Segment> sources, CompactionSwap swap) throws IOException {
         swap.decide(context.disk(), context.directory());
@@ -267,10 +279,11 @@ final class LogSegments {
             source.file().onReplaced();
         }
         List<Path> old = swap.apply(context.disk(), context.directory());
-        List<Segment> next = new ArrayList<>();
+        int first = all.indexOf(sources.getFirst());
+        List<Segment> next = new ArrayList<>(all.subList(0, first));
         for (Segment.Metadata metadata : swap.outputs())
             next.add(Segment.of(metadata, context.files().segmentFile(metadata.baseOffset())));
-        next.addAll(all.subList(sources.size(), all.size()));
+        next.addAll(all.subList(first + sources.size(), all.size()));
         keep(next);
         return old;
     }
@@ -307,27 +320,42 @@ final class LogSegments {
     }
 
     private boolean reachesBeyond(Segment segment, long newEndOffset) {
-        int size = segment.sizeBytes();
         return segment.nextOffset() > newEndOffset
-                || context.damage().truncationPosition(segment.baseOffset(), newEndOffset, size) < size;
+                || context.damage().of(segment).stream().anyMatch(range -> range.fromOffset() >= newEndOffset);
     }
 
     /// Durably truncates the segment's file before the batch that contains `newEndOffset`, and returns a new
-    /// segment for it.
+    /// segment for it. Damaged offsets below `newEndOffset` stay in the log, because they may be committed.
     private Segment shortened(Segment segment, long newEndOffset) throws IOException {
-        DamagedRanges damage = context.damage();
-        int position;
-        try (SegmentReader reader = new SegmentReader(segment, segment.sizeBytes(), damage.ranges())) {
-            position = damage.truncationPosition(segment.baseOffset(), newEndOffset, reader.find(newEndOffset, 0));
-            reader.file().truncate(position);
-            segment.file().sync(context.services().failure());
+        int position = 0;
+        long endOffset = segment.baseOffset();
+        boolean endsInHole = false;
+        try (BatchCursor cursor = context.files().cursor(segment, LeaderEpochHistory.EMPTY)) {
+            cursor.seek(indexes.of(segment).offsets().floorOffset(newEndOffset - 1));
+            while (endOffset < newEndOffset
+                    && cursor.next()
+                    && (cursor.hole() != null || cursor.nextOffset() <= newEndOffset)) {
+                position = cursor.nextPosition();
+                endOffset = Math.min(newEndOffset, cursor.nextOffset());
+                endsInHole = cursor.hole() != null;
+            }
         }
-        indexes.onRemoved(segment);
         Segment shorter = new Segment(segment.baseOffset(), segment.file(), segment.createdMs());
         shorter.open(new SegmentIndex(segment.baseOffset()));
         shorter.onNameDurable();
         shorter.onUntimed(segment.untimedMs());
         indexes.replay(segment, shorter, position);
+        shorter.skipTo(position, endOffset);
+        if (endsInHole) indexes.onSealed(shorter, shorter.seal());
+        segment.onOutdated();
+        indexes.onRemoved(segment);
+        DiskFile file = segment.file().create();
+        try {
+            file.truncate(position);
+            segment.file().sync(context.services().failure());
+        } finally {
+            segment.file().release();
+        }
         return shorter;
     }
 
@@ -355,6 +383,7 @@ final class LogSegments {
         endTail();
         unsynced.releaseAll();
         for (Segment segment : all) {
+            segment.onOutdated();
             segment.file().retire();
             indexes.onRemoved(segment);
         }

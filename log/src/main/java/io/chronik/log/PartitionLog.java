@@ -11,6 +11,8 @@ import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogView;
+import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.sync.SyncTask;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -159,6 +161,23 @@ public interface PartitionLog extends AutoCloseable {
     /// or if truncation or retention has removed one of its sources meanwhile. Returns the bytes saved. Blocks for
     /// a few small writes.
     long completeCompaction(Compaction compaction);
+
+    /// `listener` runs on any thread when there is something to repair, and must not block. From now on, damage
+    /// [awaits repair][LogView#awaitsRepair], and the log rejects a leader's appends while some of that is unseen.
+    void repairWith(Runnable listener);
+
+    /// No source has the records of `ranges`. Replaces the result of the last call.
+    void onNoIntactCopy(List<DamagedRange> ranges);
+
+    /// If a scrub has asked for it, reads the checkpoint files back and rewrites those that are wrong.
+    void healCheckpoints();
+
+    /// Seals the segment of `range`, and prepares its repair. Empty if the range has changed, or while a compaction
+    /// or another repair is running.
+    Optional<SegmentRepair> prepareRepair(DamagedRange range);
+
+    /// Ends `repair`, and replaces its segment if it was finished and still applies. Returns whether it did.
+    boolean completeRepair(SegmentRepair repair, long nowMs);
 
     /// Fsyncs what is not durable yet, records a checkpoint so that the next open needs no scan, and closes the
     /// files.

@@ -31,6 +31,8 @@ import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.recovery.LogRecovery.Recovered;
+import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
 import io.chronik.log.segment.LogDamaged;
@@ -74,6 +76,7 @@ final class SegmentedLog implements PartitionLog {
     private final SyncProgress synced;
     private final CheckpointSchedule checkpoints;
     private final CompactionDriver compaction;
+    private final RepairDriver repair;
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
     private final Supplier<LogState> latest;
@@ -109,6 +112,8 @@ final class SegmentedLog implements PartitionLog {
                 recovered.recoveryPoint());
         this.compaction =
                 new CompactionDriver(context, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
+        this.repair = new RepairDriver(context, segments, synced, checkpoints, extent, producers);
+        forgetMissedProducers();
         this.latest = this::view;
         this.view = state();
     }
@@ -151,6 +156,7 @@ final class SegmentedLog implements PartitionLog {
                 extent.epochs(),
                 synced.generation(),
                 segments.layout(),
+                context.damage().rewriteCount(),
                 segments.sealedEndOffset(extent.end()),
                 compaction.cleanEndOffset(),
                 writtenBytes,
@@ -161,7 +167,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public AppendResult appendAsLeader(MemoryRecords records, int leaderEpoch, Origin origin, long nowMs) {
-        checkWritable();
+        checkWritableAsLeader();
         ByteBuffer batches = records.buffer();
         AppendDecision decision = switch (origin) {
             case CLIENT -> ClientAppend.decide(batches, settings, producers, () -> knowsAllProducers(nowMs), nowMs);
@@ -203,7 +209,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public AppendResult appendMarker(EndMarker marker, int transactionVersion, int leaderEpoch, long nowMs) {
-        checkWritable();
+        checkWritableAsLeader();
         AppendDecision decision =
                 ClientAppend.decide(() -> producers.decide(marker, transactionVersion, extent.end(), nowMs));
         return append(decision, leaderEpoch, nowMs);
@@ -211,7 +217,12 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public LastStableOffset lastStableOffset(long highWatermark) {
-        return producers.lastStableOffset(extent.start(), highWatermark);
+        Optional<DamagedRange> unseen = view.awaitedUnseen();
+        return producers.lastStableOffset(
+                extent.start(),
+                unseen.isEmpty()
+                        ? highWatermark
+                        : Math.min(highWatermark, unseen.get().fromOffset()));
     }
 
     @Override
@@ -257,8 +268,16 @@ final class SegmentedLog implements PartitionLog {
     }
 
     private MirrorAppend mirrorAppend(int leaderEpoch, long nowMs) {
-        checkWritable();
+        checkWritableAsLeader();
         return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> write(batches, null, nowMs));
+    }
+
+    /// Without the unseen batches, a retry could be written twice, or a marker could miss its transaction.
+    private void checkWritableAsLeader() {
+        checkWritable();
+        Optional<DamagedRange> unseen = view.awaitedUnseen();
+        if (unseen.isPresent())
+            throw LogFailure.of("appends wait for a repair", context.damage().failure(unseen.get()));
     }
 
     private void checkWritable() {
@@ -341,7 +360,7 @@ final class SegmentedLog implements PartitionLog {
 
     private CheckpointWriter.Image image() {
         ProducerSnapshot known = producers.snapshot(extent.end());
-        return CheckpointWriter.Image.of(known, segments.all(), view.damage(), extent.epochs());
+        return CheckpointWriter.Image.of(extent.start(), known, segments.all(), view.damage(), extent.epochs());
     }
 
     @Override
@@ -420,6 +439,8 @@ final class SegmentedLog implements PartitionLog {
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
         context.damage().forgetBelow(newStartOffset);
+        forgetMissedProducers();
+        checkpoints.onStale();
         closeDeletedMirroredTransactions();
         publish();
     }
@@ -459,6 +480,7 @@ final class SegmentedLog implements PartitionLog {
         segments.dropOldest(count);
         publish();
         long freed = LogSegments.sizeOf(removed);
+        requestCheckpoint();
         segments.deleteLater(removed);
         LOG.atInfo()
                 .addKeyValue("partition", id())
@@ -511,16 +533,70 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
         if (uploaded != null) return Optional.empty(); // Removing a tombstone would reveal older values.
+        if (repair.isRunning()) return Optional.empty();
         return compaction.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
     }
 
     @Override
     public long completeCompaction(Compaction done) {
         try {
-            return compaction.complete(done, failed == null, extent.epochs());
+            long savedBytes = compaction.complete(done, failed == null && !view.damaged(), extent.epochs());
+            if (failed == null) requestCheckpoint();
+            return savedBytes;
         } catch (IOException e) {
             throw broken("compaction of " + id(), e);
         }
+    }
+
+    // ---- Repair ----
+
+    @Override
+    public void repairWith(Runnable listener) {
+        context.damage().repairWith(listener);
+    }
+
+    @Override
+    public void onNoIntactCopy(List<DamagedRange> ranges) {
+        context.damage().onNoIntactCopy(ranges);
+    }
+
+    @Override
+    public void healCheckpoints() {
+        if (failed == null && repair.healCheckpoints(compaction.cleanEndOffset())) requestCheckpoint();
+    }
+
+    @Override
+    public Optional<SegmentRepair> prepareRepair(DamagedRange range) {
+        checkWritable();
+        if (compaction.isBusy() || repair.isRunning() || !view.damage().contains(range)) return Optional.empty();
+        if (range.segmentBaseOffset() >= segments.sealedEndOffset(extent.end())) {
+            segments.roll();
+            publish();
+        }
+        return Optional.of(repair.prepare(view, range, settings));
+    }
+
+    @Override
+    public boolean completeRepair(SegmentRepair done, long nowMs) {
+        try {
+            boolean applies = repair.accept(done, compaction.cleanEndOffset(), nowMs) && failed == null;
+            if (applies) {
+                if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
+                repair.apply(done, image().checkpoint(), compaction.cleanEndOffset(), nowMs);
+                forgetMissedProducers();
+                closeDeletedMirroredTransactions();
+                publish();
+                requestCheckpoint();
+            }
+            return applies;
+        } catch (IOException e) {
+            throw broken("repair of " + id(), e);
+        }
+    }
+
+    private void forgetMissedProducers() {
+        long endOffset = context.damage().takeForgottenEndOffset();
+        if (endOffset > 0) producers.onMissedBelow(endOffset);
     }
 
     // ---- Truncation ----
@@ -556,9 +632,8 @@ final class SegmentedLog implements PartitionLog {
         compaction.onTruncated(extent.end());
         producers.onTruncated(extent.end(), new HeaderReplay(segments.all(), context.files()), lastAppendMs);
         closeDeletedMirroredTransactions();
+        forgetMissedProducers();
         publish();
-        // Again, because readers of a state from before the truncation may have reported more damage.
-        context.damage().forgetFrom(extent.end());
         requestCheckpoint();
     }
 
@@ -584,7 +659,8 @@ final class SegmentedLog implements PartitionLog {
         compaction.restartAt(offset);
         producers.clear();
         publish();
-        context.damage().forgetBelow(Long.MAX_VALUE);
+        context.damage().forgetFrom(0);
+        context.damage().forgetBelow(offset);
     }
 
     /// Marks the log as failed, because the state of its files is unknown.
@@ -604,7 +680,7 @@ final class SegmentedLog implements PartitionLog {
         synced.release();
         context.directory().release();
         boolean isKnown = failed == null && synced.endOffset() == extent.end();
-        if (isKnown && checkpoints.recoveryPoint() != extent.end()) checkpoints.onClosed(image());
+        if (isKnown && !checkpoints.isCurrent(extent.end())) checkpoints.onClosed(image());
         checkpoints.stop();
         segments.retire();
         onClosed.accept(this);

@@ -52,7 +52,7 @@ public final class SingleLog {
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);
-            return LogOpener.open(own, services, settings, nowMs, closed -> {});
+            return LogOpener.open(own, services, settings, 0, nowMs, closed -> {});
         } catch (IOException e) {
             throw LogFailure.of("opening the log in " + directory, e);
         }

@@ -21,6 +21,7 @@
 /// | `checkpoint` | the files that shorten recovery |
 /// | `read` | the snapshot that readers use, and reads by offset and timestamp |
 /// | `cleaner` | retention and compaction |
+/// | `repair` | rewriting a damaged segment |
 /// | `recovery` | opening a log after a clean shutdown or a crash |
 ///
 /// Other modules need only this package, `config`, `read`, `disk`, the syncer's interfaces in `sync`, and the value

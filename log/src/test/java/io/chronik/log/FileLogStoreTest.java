@@ -141,7 +141,7 @@ class FileLogStoreTest {
         TestLogs logs = new TestLogs(disk, dataDir);
         disk.createDirectories(dataDir.resolve("partitions"));
         try {
-            LogOpener.open(id(partition), logs.services(), LogSettings.defaults(), 1000, log -> {})
+            LogOpener.open(id(partition), logs.services(), LogSettings.defaults(), 0, 1000, log -> {})
                     .appendAsLeader(Batches.of(1000, "a"), 1, Origin.CLIENT, 1000);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

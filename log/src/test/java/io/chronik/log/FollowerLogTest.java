@@ -1,7 +1,6 @@
 package io.chronik.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.log.PartitionLog.FollowerAppend.Appended;
 import io.chronik.log.PartitionLog.FollowerAppend.Rejected;
@@ -304,7 +303,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void aTruncationThatMeetsRottenBytesLeavesALogThatRejects() throws IOException {
+    void aTruncationThatMeetsRottenBytesReportsThem() throws IOException {
         // Given
         for (int i = 0; i < 3; i++) {
             var _ = follower.appendAsLeader(Batches.idempotent(7, 0, i, "x".repeat(200) + i), 3, Origin.CLIENT, 1000);
@@ -313,11 +312,11 @@ class FollowerLogTest {
         disk.corrupt(logs.segment(0), (int) BatchHeader.sizeBytes(fileBytes(), 0) + BatchHeader.MAGIC_AT, 0x40);
 
         // When
-        assertThatThrownBy(() -> follower.truncateTo(2)).isInstanceOf(LogFailure.class);
+        follower.truncateTo(2);
 
         // Then
-        assertThatThrownBy(() -> follower.appendAsLeader(Batches.of(1000, "x"), 3, Origin.CLIENT, 1000))
-                .isInstanceOf(LogFailure.class);
+        assertThat(follower.view().damagedFromOffset()).isEqualTo(1);
+        assertThat(follower.view().endOffset()).isEqualTo(2);
         assertThat(logs.syncFailures).isEmpty();
     }
 

@@ -403,7 +403,7 @@ public final class SimulatedDisk implements Disk {
         return memory;
     }
 
-    /// What was dropped, `name from-to`, in order. Bytes that are not durable yet may not be.
+    /// What was dropped, `name from-to`, in order. A range with dirty pages stays.
     public final List<String> droppedParts = new ArrayList<>();
 
     @Override
@@ -411,7 +411,7 @@ public final class SimulatedDisk implements Disk {
         for (Change change : node(path).changes) {
             if (change instanceof Change.Write(int position, ByteBuffer bytes)
                     && position < to
-                    && position + bytes.limit() > from) throw new IllegalStateException("dropped before the sync");
+                    && position + bytes.limit() > from) return;
         }
         node(path).forget(from, to);
         droppedParts.add(path.getFileName() + " " + from + "-" + to);

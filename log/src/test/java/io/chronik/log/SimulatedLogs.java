@@ -131,7 +131,7 @@ public final class SimulatedLogs {
 
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         try {
-            return LogOpener.open(id, services, settings, nowMs, _ -> {});
+            return LogOpener.open(id, services, settings, writtenHighWatermark(id), nowMs, _ -> {});
         } catch (IOException e) {
             throw LogFailure.of("opening " + id, e);
         }

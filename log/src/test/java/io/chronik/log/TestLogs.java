@@ -188,7 +188,7 @@ public final class TestLogs {
     }
 
     public PartitionLog open(TopicIdPartition id, LogSettings settings) throws IOException {
-        return LogOpener.open(id, services, settings, 5_000, log -> {});
+        return LogOpener.open(id, services, settings, 0, 5_000, log -> {});
     }
 
     /// A clean stop of the log, which was opened last.

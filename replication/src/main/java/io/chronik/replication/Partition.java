@@ -10,6 +10,8 @@ import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
+import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.sync.DiskSyncer;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -305,6 +307,8 @@ public final class Partition {
     /// Validates a follower's fetch and, if it is valid, records the follower's position. The caller reads the
     /// records from the view in the result.
     public FollowerCheck onFollowerFetch(FollowerPosition position) {
+        if (replica.log.view().isEndUncertain(position.lastFetchedEpoch()))
+            return new FollowerCheck.Rejected(Errors.KAFKA_STORAGE_ERROR);
         return replica.role() instanceof Leading leading
                 ? leading.onFollowerFetch(position)
                 : new FollowerCheck.Rejected(Errors.NOT_LEADER_OR_FOLLOWER);
@@ -508,6 +512,42 @@ public final class Partition {
         long savedBytes = replica.log.completeCompaction(compaction);
         replica.publish();
         return savedBytes;
+    }
+
+    // ---- Repair ----
+
+    /// See [PartitionLog#repairWith]. Any thread.
+    public void repairWith(Runnable listener) {
+        replica.log.repairWith(listener);
+    }
+
+    /// Heals the checkpoints, and returns the damage that needs a copy. Empty if the replica is closed.
+    public Optional<List<DamagedRange>> damageToRepair() {
+        if (replica.isClosed()) return Optional.empty();
+        replica.log.healCheckpoints();
+        return Optional.of(replica.log.view().damage());
+    }
+
+    /// The caller fills the repair on a background thread, and passes it to [#completeRepair] in any case.
+    public Optional<SegmentRepair> prepareRepair(DamagedRange range) {
+        return replica.isClosed() ? Optional.empty() : replica.log.prepareRepair(range);
+    }
+
+    /// Returns whether the segment was replaced.
+    public boolean completeRepair(SegmentRepair repair) {
+        if (replica.isClosed() || !replica.log.completeRepair(repair, replica.wallClock.nowMs())) return false;
+        replica.publish();
+        replica.notifyListeners();
+        return true;
+    }
+
+    /// No source has the records of `lost`. Those below `deletedOffset` are damaged here, and deleted everywhere else.
+    public void onRepairsTried(List<DamagedRange> lost, long deletedOffset) {
+        if (replica.isClosed()) return;
+        replica.log.onNoIntactCopy(lost);
+        replica.log.advanceStartOffset(Math.min(deletedOffset, replica.highWatermark()));
+        replica.publish();
+        replica.notifyListeners();
     }
 
     // ---- Closing ----

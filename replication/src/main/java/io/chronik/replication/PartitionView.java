@@ -45,6 +45,12 @@ public record PartitionView(
         return remote.isServed() ? remote.reader().over(this) : log;
     }
 
+    /// Like [#whole()], but everything below `offset` comes from the object store.
+    public LogView remoteBelow(long offset) {
+        return new PartitionView(assignment, role, highWatermark, lso, servesLatest, log.from(offset), remote, tiered)
+                .whole();
+    }
+
     public long lastStableOffset() {
         return lso.offset();
     }

@@ -243,7 +243,9 @@ final class ReplicaState {
             case Leading leading -> PartitionView.Role.LEADING;
             case Following following -> PartitionView.Role.FOLLOWING;
         };
-        boolean servesLatest = role instanceof Leading leading && leading.servesLatest();
+        boolean servesLatest = role instanceof Leading leading
+                && leading.servesLatest()
+                && log.view().awaitedUnseen().isEmpty();
         return new PartitionView(
                 assignment,
                 seen,

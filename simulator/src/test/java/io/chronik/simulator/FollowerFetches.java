@@ -3,6 +3,7 @@ package io.chronik.simulator;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.FetchResult;
 import io.chronik.replication.FollowerCheck;
@@ -154,7 +155,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
             }
             return new FetchResult.OutOfRange(
                     point.fetchId(), view.log().startOffset(), view.log().endOffset(), Optional.empty());
-        } catch (LogFailure | IOException e) {
+        } catch (LogFailure | LogDamaged | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.
             return failed(point, Errors.KAFKA_STORAGE_ERROR);
         }

@@ -16,6 +16,7 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.controller.ControllerRequests;
@@ -28,6 +29,8 @@ import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.QuorumId;
+import io.chronik.server.repair.RangeHandler;
+import io.chronik.server.repair.Repairs;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.trash.RestoredTransactions;
@@ -235,6 +238,7 @@ public final class SimulatedNode {
         private final ControllerSession session;
         private final IsrProposals isrProposals;
         private final PartitionRegistry registry;
+        private final Repairs repairs;
         private final ClientApis clientApis;
         private final List<PeerWire> accepted = new ArrayList<>();
         private final Map<Integer, FollowerFetches> followers = new TreeMap<>();
@@ -292,6 +296,17 @@ public final class SimulatedNode {
             handlers.putAll(clientApis.ofNodes());
             handlers.putIfAbsent(
                     ApiKeys.DESCRIBE_CLUSTER, request -> TrashChange.DECISION.onForwarded(controller, request));
+            this.repairs = Repairs.start(new Repairs.Context(
+                    id,
+                    registry,
+                    image::current,
+                    peers,
+                    process.quietLane(),
+                    step -> process.afterUs(chance.between(0, 1_000), step),
+                    SESSION_MS));
+            handlers.computeIfPresent(
+                    ApiKeys.DESCRIBE_CLUSTER,
+                    (_, other) -> new ProtocolExtensions(Map.of(RangeHandler.TAG, repairs.handler())).orElse(other));
             registry.addLeadershipListener(new RestoredTransactions(
                     image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
         }
@@ -376,6 +391,10 @@ public final class SimulatedNode {
 
         SimulatedPeers peers() {
             return peers;
+        }
+
+        public Repairs repairs() {
+            return repairs;
         }
 
         public ClientApis clientApis() {

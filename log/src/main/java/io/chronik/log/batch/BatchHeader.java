@@ -22,8 +22,8 @@ public final class BatchHeader {
     public static final int MAGIC_AT = 16;
     private static final int LENGTH_AT = 8;
     private static final int LEADER_EPOCH_AT = 12;
-    private static final int CRC_AT = 17;
-    private static final int ATTRIBUTES_AT = 21;
+    public static final int CRC_AT = 17;
+    public static final int ATTRIBUTES_AT = 21;
     private static final int LAST_OFFSET_DELTA_AT = 23;
     private static final int BASE_TIMESTAMP_AT = 27;
     private static final int MAX_TIMESTAMP_AT = 35;

@@ -22,7 +22,7 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     private static final int HEADER_BYTES = 1 + HEADER.length + 1 + HEADER_VALUE_BYTES;
 
     /// No marker is this large, so a larger control batch is corrupt.
-    private static final int MAX_BYTES = 256;
+    public static final int MAX_BYTES = 256;
 
     /// The header of an abort marker. The transaction has no record below `firstOffset`, and no transaction that
     /// ends later has a record below `stableOffset`.

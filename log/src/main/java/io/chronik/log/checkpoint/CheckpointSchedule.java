@@ -27,6 +27,9 @@ public final class CheckpointSchedule {
     /// Incremented by every event that invalidates earlier checkpoints.
     private long generation;
 
+    /// Whether the last checkpoint is out of date even if nothing was appended since.
+    private boolean stale;
+
     public CheckpointSchedule(CheckpointWriter writer, long maxBytes, long recoveryPoint) {
         this.writer = writer;
         this.maxBytes = maxBytes;
@@ -39,7 +42,26 @@ public final class CheckpointSchedule {
 
     /// Whether a log that ends at `endOffset` has changed since its last checkpoint, and none is pending.
     public boolean canTake(long endOffset) {
-        return pending == null && endOffset != recoveryPoint;
+        return pending == null && !isCurrent(endOffset);
+    }
+
+    public boolean isCurrent(long endOffset) {
+        return !stale && endOffset == recoveryPoint;
+    }
+
+    public void onStale() {
+        stale = true;
+    }
+
+    /// Reads the checkpoint back, and marks it as stale if it is damaged. Returns whether it is intact.
+    public boolean verify() {
+        try {
+            if (writer.isIntact(recoveryPoint)) return true;
+        } catch (IOException unreadable) {
+            // It is replaced like a corrupt one.
+        }
+        stale = true;
+        return false;
     }
 
     /// Whether enough has been written to take a checkpoint without waiting for the segment to roll.
@@ -50,6 +72,7 @@ public final class CheckpointSchedule {
 
     public void take(Image image, long writtenBytes, long nowMs) {
         pending = image;
+        stale = false;
         takenBytes = writtenBytes;
         takenMs = nowMs;
     }
@@ -79,6 +102,7 @@ public final class CheckpointSchedule {
     /// The compaction swap has written a checkpoint of its own.
     public void onSwapped(long newRecoveryPoint) {
         recoveryPoint = newRecoveryPoint;
+        stale = true;
     }
 
     /// The log is fully durable and was closed in the state `image`.

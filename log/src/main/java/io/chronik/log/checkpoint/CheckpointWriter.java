@@ -9,6 +9,7 @@ import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
+import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class CheckpointWriter {
             LeaderEpochHistory epochs) {
         /// The image of a log that ends at the offset of `producers`.
         public static Image of(
+                long startOffset,
                 ProducerSnapshot producers,
                 List<Segment> segments,
                 List<DamagedRange> damage,
@@ -54,7 +56,13 @@ public final class CheckpointWriter {
             List<Segment.Metadata> metadata =
                     segments.stream().map(Segment::metadata).toList();
             return new Image(
-                    new LogCheckpoint(producers.offset(), keepsProducers, metadata, damage),
+                    new LogCheckpoint(
+                            producers.offset(),
+                            keepsProducers,
+                            startOffset,
+                            epochs.before(producers.offset()).lastEpoch(),
+                            metadata,
+                            damage),
                     segments.isEmpty()
                             ? Optional.empty()
                             : Optional.ofNullable(segments.getLast().index()),
@@ -122,6 +130,31 @@ public final class CheckpointWriter {
         files.indexes().files().write(last.baseOffset(), image.growing.get(), last.index());
     }
 
+    /// Whether the disk has a complete checkpoint that is not older than `recoveryPoint`.
+    synchronized boolean isIntact(long recoveryPoint) throws IOException {
+        PartitionDirectory directory = files.directory();
+        for (String name : List.of(LogCheckpoint.FILE, ProducerSnapshot.FILE, OffsetCheckpoints.LEADER_EPOCHS)) {
+            directory.dropCached(directory.file(name));
+        }
+        LogCheckpoint stored = LogCheckpoint.read(files.disk(), directory).orElse(null);
+        if (stored == null || stored.recoveryPoint() < recoveryPoint) return false;
+        if (!stored.segments().isEmpty()) {
+            Segment.Metadata last = stored.segments().getLast();
+            if (!files.indexes().files().isIntact(last.baseOffset(), last.index())) {
+                files.indexes().files().delete(last.baseOffset()); // A write would only append to them.
+                return false;
+            }
+        }
+        return OffsetCheckpoints.of(files)
+                        .readEpochs()
+                        .filter(stored::isCoveredBy)
+                        .isPresent()
+                && (!stored.producersKept()
+                        || ProducerSnapshot.read(files.disk(), directory)
+                                .filter(snapshot -> snapshot.offset() >= recoveryPoint)
+                                .isPresent());
+    }
+
     /// Call before a truncation. Durably deletes the checkpoints, because after a crash they would describe offsets
     /// that no longer exist. From now on, only images of `generation` or later are written.
     synchronized void invalidate(long generation) throws IOException {
@@ -132,7 +165,8 @@ public final class CheckpointWriter {
                 LogCheckpoint.FILE,
                 LogCheckpoint.UNSYNCED_FILE,
                 ProducerSnapshot.FILE,
-                OffsetCheckpoints.LEADER_EPOCHS)) {
+                OffsetCheckpoints.LEADER_EPOCHS,
+                JournalGap.FILE)) {
             files.disk().delete(files.directory().file(name));
         }
         files.directory().sync();

@@ -2,6 +2,7 @@ package io.chronik.log.checkpoint;
 
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment.Metadata;
@@ -13,9 +14,18 @@ import java.util.Optional;
 
 /// Where recovery starts. Everything below the recovery point was durable when the checkpoint was written. The last
 /// segment's metadata describes it only up to the recovery point. `producersKept` says whether a producer snapshot
-/// belongs to the checkpoint.
+/// belongs to the checkpoint. `startOffset` and `lastEpoch` repeat what other files say, in case one of those is
+/// lost or older. Either can be [#UNKNOWN].
 public record LogCheckpoint(
-        long recoveryPoint, boolean producersKept, List<Metadata> segments, List<DamagedRange> damage) {
+        long recoveryPoint,
+        boolean producersKept,
+        long startOffset,
+        int lastEpoch,
+        List<Metadata> segments,
+        List<DamagedRange> damage) {
+    public static final int UNKNOWN = -1;
+    private static final List<DamagedRange.Cause> CAUSES = List.of(DamagedRange.Cause.values());
+
     public static final String FILE = "recovery-point-checkpoint";
 
     /// Written at a clean shutdown for a log that [ClosedLogs] did not accept. It is not fsynced, so it has its own
@@ -29,6 +39,11 @@ public record LogCheckpoint(
         damage = List.copyOf(damage);
     }
 
+    /// False if `epochs` are older than this checkpoint.
+    public boolean isCoveredBy(LeaderEpochHistory epochs) {
+        return epochs.lastEpoch() >= lastEpoch;
+    }
+
     public void write(Disk disk, PartitionDirectory directory, CheckpointFile.Sync sync) throws IOException {
         List<String> lines = lines();
         lines.addFirst(VERSION);
@@ -39,7 +54,7 @@ public record LogCheckpoint(
 
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("recoveryPoint " + recoveryPoint + " " + producersKept);
+        lines.add("recoveryPoint " + recoveryPoint + " " + producersKept + " " + startOffset + " " + lastEpoch);
         for (Metadata metadata : segments) lines.add(line(metadata));
         for (DamagedRange range : damage) lines.add(line(range));
         return lines;
@@ -72,7 +87,9 @@ public record LogCheckpoint(
                 range.fromPosition(),
                 range.toPosition(),
                 range.fromOffset(),
-                range.toOffset());
+                range.toOffset(),
+                range.unseen() ? 1 : 0,
+                CAUSES.indexOf(range.cause()));
     }
 
     private static String words(String kind, long... values) {
@@ -105,7 +122,13 @@ public record LogCheckpoint(
             if (words[0].equals("segment")) segments.add(metadata(words));
             else damage.add(damagedRange(words));
         }
-        return new LogCheckpoint(Long.parseLong(head[1]), Boolean.parseBoolean(head[2]), segments, damage);
+        return new LogCheckpoint(
+                Long.parseLong(head[1]),
+                Boolean.parseBoolean(head[2]),
+                head.length > 4 ? Long.parseLong(head[3]) : UNKNOWN,
+                head.length > 4 ? Integer.parseInt(head[4]) : UNKNOWN,
+                segments,
+                damage);
     }
 
     /// Checkpoints of older versions may lack `untimedMs` and the transaction index.
@@ -134,6 +157,8 @@ public record LogCheckpoint(
                 Integer.parseInt(words[2]),
                 Integer.parseInt(words[3]),
                 Long.parseLong(words[4]),
-                Long.parseLong(words[5]));
+                Long.parseLong(words[5]),
+                words.length <= 7 || words[6].equals("1"),
+                CAUSES.get(words.length > 7 ? Integer.parseInt(words[7]) : 0));
     }
 }

@@ -70,6 +70,22 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
         return Optional.of(new LeaderEpochHistory(starts));
     }
 
+    /// Rewrites the files that do not have these values on the disk.
+    public void heal(long startOffset, long cleanEndOffset) throws IOException {
+        if (!holds(START_OFFSET, startOffset)) writeStartOffset(startOffset);
+        if (disk.exists(directory.file(CLEAN_END)) && !holds(CLEAN_END, cleanEndOffset)) writeCleanEnd(cleanEndOffset);
+    }
+
+    private boolean holds(String name, long offset) {
+        try {
+            if (!disk.exists(directory.file(name))) return offset == 0;
+            directory.dropCached(directory.file(name));
+            return file(name).read().equals(Optional.of(List.of(VERSION, Long.toString(offset))));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     private CheckpointFile file(String name) {
         return new CheckpointFile(disk, directory.file(name));
     }

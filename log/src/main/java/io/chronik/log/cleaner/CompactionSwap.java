@@ -14,10 +14,11 @@ import io.chronik.log.segment.Segment.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Atomically replaces source segments with their compacted outputs. There are three steps:
+/// Atomically replaces source segments with their compacted or repaired outputs. There are three steps:
 ///
 /// 1. [#decide] durably writes this record to the file `compaction-swap`. This is the commit point. After a crash
 ///    before it, recovery deletes the outputs. After a crash behind it, recovery finds the file and repeats steps 2
@@ -42,7 +43,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         return outputs.stream().mapToLong(Metadata::sizeBytes).sum();
     }
 
-    static Path cleaned(PartitionDirectory directory, long baseOffset) {
+    public static Path cleaned(PartitionDirectory directory, long baseOffset) {
         return directory.file(baseOffset, CLEANED_SUFFIX);
     }
 
@@ -104,7 +105,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
     public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<LeaderEpochHistory> epochs)
             throws IOException {
         OffsetCheckpoints offsetCheckpoints = OffsetCheckpoints.of(files);
-        offsetCheckpoints.writeCleanEnd(cleanEndOffset);
+        if (cleanEndOffset > 0) offsetCheckpoints.writeCleanEnd(cleanEndOffset);
         if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
         else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));
         checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
@@ -119,11 +120,15 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         List<DamagedRange> damage = List.of();
         if (before.isPresent()) {
             recoveryPoint = Math.max(recoveryPoint, before.get().recoveryPoint());
-            damage = before.get().damage();
+            damage = before.get().damage().stream()
+                    .filter(range -> !sources.contains(range.segmentBaseOffset()))
+                    .toList();
             for (Metadata metadata : before.get().segments()) {
-                if (metadata.baseOffset() >= sourcesEndOffset) segments.add(metadata);
+                if (metadata.baseOffset() >= sourcesEndOffset || metadata.nextOffset() <= sources.getFirst())
+                    segments.add(metadata);
             }
         }
-        return new LogCheckpoint(recoveryPoint, true, segments, damage);
+        segments.sort(Comparator.comparingLong(Metadata::baseOffset));
+        return new LogCheckpoint(recoveryPoint, true, LogCheckpoint.UNKNOWN, LogCheckpoint.UNKNOWN, segments, damage);
     }
 }

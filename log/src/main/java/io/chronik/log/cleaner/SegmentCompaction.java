@@ -4,14 +4,12 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.batch.RecordCursor.Caps;
 import io.chronik.log.config.LogSettings;
-import io.chronik.log.disk.Disk;
 import io.chronik.log.read.LogView;
-import io.chronik.log.segment.BatchScanner;
-import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.segment.BatchCursor;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.Segment.Metadata;
-import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,9 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
     private static final int MAX_KEYS = 1 << 20;
-    private static final int WRITE_BYTES = 1 << 20;
 
     private final LogFiles files;
+    private final LogView log;
     private final List<Segment> sources;
     private final LogSettings settings;
     private final long firstDirtyOffset;
@@ -55,6 +53,7 @@ public final class SegmentCompaction implements Compaction {
             CompactionPolicy policy,
             Map<Long, Long> lastOffsetOfProducer) {
         this.files = files;
+        this.log = log;
         this.sources = List.copyOf(sources);
         this.settings = policy.settings();
         this.firstDirtyOffset = policy.firstDirtyOffset();
@@ -141,21 +140,14 @@ public final class SegmentCompaction implements Compaction {
     }
 
     private boolean walk(Segment source, BatchVisitor visitor) throws IOException {
-        Disk.DiskFile file = source.file().acquire();
-        try {
-            BatchScanner scanner = new BatchScanner(file, source.sizeBytes());
-            for (int position = 0; position < source.sizeBytes(); ) {
-                if (!scanner.batchAt(position)) {
-                    throw new LogDamaged("no batch at position " + position + " of " + file.path());
-                }
-                int size = scanner.sizeAt(position);
-                ByteBuffer bytes = scanner.buffer().slice(scanner.at(position), size);
-                position += size;
-                if (!visitor.visit(bytes)) return false;
+        try (BatchCursor cursor = files.cursor(source, log.epochs())) {
+            while (cursor.next()) {
+                DamagedRange hole = cursor.hole();
+                if (hole != null && (hole.toOffset() > log.startOffset() || hole.toOffset() == source.nextOffset()))
+                    throw files.damage().failure(hole);
+                if (hole == null && !visitor.visit(cursor.batch())) return false;
             }
             return true;
-        } finally {
-            source.file().release();
         }
     }
 
@@ -179,7 +171,7 @@ public final class SegmentCompaction implements Compaction {
 
     private void copy(List<Segment> group) throws IOException {
         filter.keepBatchEndingAt(group.getLast().nextOffset() - 1);
-        try (Output output = new Output(group)) {
+        try (SegmentOutput output = new SegmentOutput(files, group.getFirst().baseOffset(), group, settings)) {
             for (Segment source : group) {
                 filter.enter(source);
                 walk(source, batch -> {
@@ -188,57 +180,6 @@ public final class SegmentCompaction implements Compaction {
                 });
             }
             outputs.add(output.finish());
-        }
-    }
-
-    /// An output segment that is being written.
-    private final class Output implements AutoCloseable {
-        private final Disk.DiskFile file;
-        private final Segment segment;
-        private final SegmentIndex index;
-        private ByteBuffer pending = ByteBuffer.allocate(WRITE_BYTES);
-        private int written;
-
-        Output(List<Segment> group) throws IOException {
-            Segment first = group.getFirst();
-            this.file = files.disk().open(CompactionSwap.cleaned(files.directory(), first.baseOffset()), true);
-            file.truncate(0);
-            this.index = new SegmentIndex(first.baseOffset());
-            this.segment = new Segment(first.baseOffset(), first.file(), first.bornMs());
-            segment.open(index);
-            for (Segment source : group) segment.onUntimed(source.untimedMs());
-        }
-
-        void add(ByteBuffer batches) throws IOException {
-            if (batches.remaining() > pending.remaining()) flush();
-            if (batches.remaining() > pending.remaining()) pending = ByteBuffer.allocate(batches.remaining());
-            for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
-                segment.onAppended(
-                        batches, at, segment.sizeBytes(), settings.segment().indexIntervalBytes());
-            }
-            pending.put(batches);
-        }
-
-        private void flush() throws IOException {
-            pending.flip();
-            int count = pending.remaining();
-            file.write(pending, written);
-            written += count;
-            pending.clear();
-        }
-
-        Metadata finish() throws IOException {
-            flush();
-            file.sync();
-            segment.seal();
-            Metadata metadata = segment.metadata();
-            files.indexes().files().writeCleaned(segment.baseOffset(), index, metadata.index());
-            return metadata;
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
         }
     }
 }

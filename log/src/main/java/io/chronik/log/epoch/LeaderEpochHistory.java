@@ -69,4 +69,18 @@ public record LeaderEpochHistory(List<Start> starts) {
         }
         return found;
     }
+
+    /// The first offset above `offset` at which an epoch starts, or `Long.MAX_VALUE`.
+    public long nextStartAbove(long offset) {
+        for (Start start : starts) if (start.startOffset > offset) return start.startOffset;
+        return Long.MAX_VALUE;
+    }
+
+    /// This history with the batches of `found`, which start in [fromOffset, toOffset), instead of its own there.
+    public LeaderEpochHistory with(LeaderEpochHistory found, long fromOffset, long toOffset) {
+        LeaderEpochHistory all = before(fromOffset);
+        for (Start start : found.starts) all = all.begin(start.epoch, start.startOffset);
+        for (Start start : from(toOffset).starts) all = all.begin(start.epoch, start.startOffset);
+        return all;
+    }
 }

@@ -134,6 +134,17 @@ public final class PartitionDirectory {
         }
     }
 
+    /// Rewrites `partition.metadata` if it is missing or damaged.
+    public void healMetadata() throws IOException {
+        dropCached(file(METADATA));
+        if (checkpoint().read().isEmpty()) writeMetadata();
+    }
+
+    /// Makes the next read of `file`, if it exists, go to the disk.
+    public void dropCached(Path file) throws IOException {
+        if (disk.exists(file)) disk.dropCached(file, 0, Long.MAX_VALUE);
+    }
+
     /// The log is closed and fully durable, so the directory may be moved or deleted from now on.
     public void release() {
         released = true;

@@ -178,6 +178,16 @@ public final class Tail implements DiskFile {
         return !spilled && position >= chunks.begin();
     }
 
+    /// Whether the bytes from `position` on are in memory, and were not read from the file.
+    public synchronized boolean hasAppended(long position) {
+        return position >= start && isInMemory(position);
+    }
+
+    /// How many bytes the file itself has.
+    public synchronized long writtenBytes() {
+        return spilled ? end : writtenTo;
+    }
+
     /// Like [#isInMemory], for a consumer or follower that is about to read there.
     public synchronized boolean serves(long position) {
         activity.onRead();

@@ -405,10 +405,55 @@ public final class ProducerStates {
         unstable.clear();
         verified.clear();
         if (entries.isEmpty() && before.entries().isEmpty()) return;
+        rebuild(before, log, endOffset, nowMs);
+    }
+
+    private void rebuild(ProducerSnapshot before, HeaderReplay log, long endOffset, long nowMs) throws IOException {
         entries.clear();
         restore(before, log, endOffset);
         log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));
         recount();
+    }
+
+    /// Keeps `snapshot` as a start for rebuilding the state.
+    public void remember(ProducerSnapshot snapshot) {
+        earlier.add(snapshot);
+    }
+
+    /// Rebuilds the state of a log that ends at `endOffset`, because batches from `fromOffset` on were missed.
+    public void onRepaired(long fromOffset, long endOffset, HeaderReplay log, long nowMs) throws IOException {
+        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(fromOffset), log, endOffset);
+        List<ProducerEntry> known = all();
+        unstable.clear();
+        rebuild(before, log, endOffset, nowMs);
+        for (ProducerEntry entry : known) {
+            // The log no longer has any batch of such a producer, so none was missed.
+            boolean isOlder =
+                    !entry.batches().isEmpty() && entry.batches().getLast().lastOffset() < fromOffset;
+            ProducerEntry rebuilt = entries.get(entry.producerId());
+            if (isOlder
+                    && entry.open() == null
+                    && (rebuilt == null
+                            || (rebuilt.open() == null
+                                    && rebuilt.batches().isEmpty()
+                                    && rebuilt.epoch() <= entry.epoch()))) keep(entry);
+        }
+        recount();
+    }
+
+    /// Batches below `endOffset` were missed and are deleted. They may have continued or ended anything before them.
+    public void onMissedBelow(long endOffset) {
+        for (ProducerEntry entry : all()) {
+            if (entry.batches().isEmpty() || entry.batches().getLast().lastOffset() >= endOffset) continue;
+            if (entry.open() != null) unstable.forget(entry.open());
+            keep(entry.closed().withoutSequences());
+        }
+    }
+
+    /// Whether any producer has used a transaction. Any thread.
+    public boolean hasTransactional() {
+        return entries.values().stream()
+                .anyMatch(entry -> !entry.transactions().equals(ProducerEntry.Transactions.NONE));
     }
 
     /// Sorted by producer id.

@@ -6,7 +6,9 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
@@ -37,6 +39,7 @@ public record LogState(
         LeaderEpochHistory epochs,
         long generation,
         long layout,
+        int rewriteCount,
         long sealedEndOffset,
         long cleanEndOffset,
         long writtenBytes,
@@ -67,6 +70,7 @@ public record LogState(
                 epochs.from(start),
                 generation,
                 layout,
+                rewriteCount,
                 sealedEndOffset,
                 cleanEndOffset,
                 writtenBytes,
@@ -99,6 +103,55 @@ public record LogState(
     }
 
     @Override
+    public boolean awaitsRepair(DamagedRange range) {
+        return files.damage().awaitsRepair(range);
+    }
+
+    @Override
+    public Verified verify(long fromOffset, long limitOffset, int maxBytes, HeaderReplay.Sink headers) {
+        try {
+            return new DiskCheck(this).verify(fromOffset, limitOffset, maxBytes, headers);
+        } catch (NoSuchFileException replacedMeanwhile) {
+            return newer(replacedMeanwhile).verify(fromOffset, limitOffset, maxBytes, headers);
+        } catch (IOException e) {
+            throw LogFailure.of("verification at offset " + fromOffset, e);
+        }
+    }
+
+    @Override
+    public void declareDamaged(long fromOffset, long toOffset) {
+        try {
+            new DiskCheck(this).declareDamaged(fromOffset, toOffset);
+        } catch (IOException e) {
+            throw LogFailure.of("position of offset " + fromOffset, e);
+        }
+    }
+
+    /// Walks through the segment at `index`, as far as this state has it.
+    public BatchCursor cursor(int index) throws IOException {
+        return BatchCursor.open(expected(index), files.damage());
+    }
+
+    BatchCursor.Expected expected(int index) throws IOException {
+        Segment segment = segments.get(index);
+        return new BatchCursor.Expected(
+                segment, endPosition(index), nextOffset(index), files.indexes().of(segment), epochs);
+    }
+
+    @Override
+    public LogSlice locate(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
+        long limit = Math.min(limitOffset, endOffset);
+        if (fromOffset < startOffset || fromOffset >= limit) return new FileSlice.Empty(fromOffset);
+        try {
+            return new SliceFinder(this, indexOf(fromOffset))
+                    .locate(fromOffset, limit, maxBytes, atLeastOne)
+                    .orElseGet(() -> new FileSlice.Empty(fromOffset));
+        } catch (IOException e) {
+            throw LogFailure.of("position of offset " + fromOffset, e);
+        }
+    }
+
+    @Override
     public ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
         if (fromOffset < startOffset || fromOffset > endOffset) {
             return new ReadResult.OutOfRange(startOffset, endOffset);
@@ -114,6 +167,7 @@ public record LogState(
             }
             return new FileSlice.Empty(fromOffset);
         } catch (NoSuchFileException replacedMeanwhile) {
+            if (isTruncated()) throw LogFailure.of("the log was truncated during a read", replacedMeanwhile);
             LogState newer = newer(replacedMeanwhile);
             return newer.tryRead(fromOffset, limitOffset, maxBytes, atLeastOne);
         } catch (LogDamaged e) {
@@ -254,11 +308,23 @@ public record LogState(
                 if (!segment.hasAborted()) continue;
                 if (!files.indexes().of(segment).aborted().collect(fromOffset, toOffset, found)) break;
             }
+            if (damaged()) requireMarkersFrom(fromOffset);
+            if (files.damage().rewriteCount() != rewriteCount) throw new IOException("the log was repaired meanwhile");
             return found;
         } catch (NoSuchFileException replacedMeanwhile) {
             return newer(replacedMeanwhile).aborted(fromOffset, toOffset);
         } catch (IOException e) {
             throw LogFailure.of("aborted transactions at offset " + fromOffset, e);
+        }
+    }
+
+    /// Unseen batches may begin a transaction or abort one. Without an intact copy, only the second matters.
+    private void requireMarkersFrom(long offset) {
+        for (DamagedRange range : damage()) {
+            if (!range.unseen()) continue;
+            if (awaitsRepair(range) || (offset < range.toOffset() && producerStates.hasTransactional())) {
+                throw files.damage().failure(range);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.SegmentInfo;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,47 @@ public interface LogView {
     /// The damaged ranges, sorted by offset. A read inside one throws `LogDamaged`; all other records are served.
     List<DamagedRange> damage();
 
+    /// False once a repair has found no intact copy of `range`, and if nothing repairs this log.
+    boolean awaitsRepair(DamagedRange range);
+
+    /// The first unseen range that awaits its repair. Until then, the producer state is incomplete.
+    default Optional<DamagedRange> awaitedUnseen() {
+        return damaged()
+                ? damage().stream()
+                        .filter(range -> range.unseen() && awaitsRepair(range))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /// Whether [#endOf] may be wrong until a repair, because `epoch` may end among batches that were never read.
+    default boolean isEndUncertain(int epoch) {
+        if (epoch < 0 || !damaged()) return false;
+        return damage().stream()
+                .anyMatch(range -> range.unseen()
+                        && awaitsRepair(range)
+                        && (range.fromOffset() <= startOffset()
+                                || epochAt(range.fromOffset() - 1).orElse(-1) <= epoch)
+                        && epoch < epochAt(seenFrom(range.toOffset())).orElse(Integer.MAX_VALUE));
+    }
+
+    /// The first offset from `offset` on that is in no unseen range, so that its leader epoch is certain.
+    default long seenFrom(long offset) {
+        long seen = offset;
+        for (DamagedRange range : damage()) if (range.unseen() && range.contains(seen)) seen = range.toOffset();
+        return seen;
+    }
+
+    /// Verifies about `maxBytes` of one local segment on the disk itself, and passes the header of each intact batch
+    /// that overlaps [fromOffset, limitOffset) to `headers`. It reports damage and steps over it. At the start of a
+    /// segment it also checks the indexes, and at the start of the log the checkpoints. Blocks.
+    Verified verify(long fromOffset, long limitOffset, int maxBytes, HeaderReplay.Sink headers);
+
+    record Verified(long nextOffset, long bytes) {}
+
+    /// Treats the batches that overlap [fromOffset, toOffset) as damaged, because the other replicas agree on
+    /// different ones. Blocks.
+    void declareDamaged(long fromOffset, long toOffset);
+
     /// Reads complete batches from one segment, starting with the batch that contains `fromOffset`. The slice ends
     /// before the first batch at or above `limitOffset`, and has at most `maxBytes`. If the first batch alone is
     /// larger, it is returned only with `atLeastOne`. The slice is empty at the end of the log. The caller must
@@ -54,6 +96,12 @@ public interface LogView {
     ///
     /// Throws [LogDamaged] if `fromOffset` is in a damaged range, and `LogFailure` if the disk fails.
     ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
+
+    /// Like [#read], but the batches are neither read nor verified. The slice is for measuring, or for loading
+    /// into the page cache, and must not be sent.
+    default LogSlice locate(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
+        return read(fromOffset, limitOffset, maxBytes, atLeastOne);
+    }
 
     /// Whether a read at `offset` is expected not to wait for the disk, because the records were just appended or
     /// there are none.

@@ -1,8 +1,10 @@
 package io.chronik.log.read;
 
+import io.chronik.log.disk.Disk;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.file.Tail;
-import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.segment.BatchCursor;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentReader;
@@ -11,6 +13,7 @@ import java.util.Optional;
 
 /// Finds the slice of one segment for a read. Batch boundaries come from [RecentBatches] where possible, so that a
 /// read at the end of the log needs no disk access, and otherwise from the index and the headers that follow.
+/// Batches that come from the file are verified on every read.
 final class SliceFinder {
     private final LogState state;
     private final Segment segment;
@@ -27,24 +30,71 @@ final class SliceFinder {
     /// Empty if the segment has nothing at or above `fromOffset`.
     Optional<LogSlice> find(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) throws IOException {
         if (state.nextOffset(index) <= fromOffset) return Optional.empty();
+        long recent = recent(fromOffset);
+        if (isOnlyFromMemory(fromOffset, recent)) return locate(fromOffset, limitOffset, maxBytes, atLeastOne);
+        try (BatchCursor cursor = state.cursor(index)) {
+            if (recent < 0) cursor.seek(fromOffset);
+            else cursor.startAt(RecentBatches.positionOf(recent), segment.baseOffset() + (recent >>> 32));
+            cursor.expect(maxBytes);
+            if (!cursor.nextFrom(fromOffset)) return Optional.empty();
+            DamagedRange hole = cursor.hole();
+            if (hole != null) throw state.files().damage().failure(hole);
+            boolean fits = atLeastOne || cursor.nextPosition() - cursor.position() <= maxBytes;
+            return Optional.of(
+                    fits && cursor.nextOffset() <= limitOffset
+                            ? verified(cursor, limitOffset, maxBytes)
+                            : new FileSlice.Empty(fromOffset));
+        }
+    }
+
+    private boolean isOnlyFromMemory(long offset, long recent) {
+        Tail tail = segment.file().tail();
+        SegmentIndex growing = segment.index();
+        if (tail == null
+                || growing == null
+                || !state.files().damage().of(segment).isEmpty()) return false;
+        return tail.hasAppended(
+                recent >= 0
+                        ? RecentBatches.positionOf(recent)
+                        : growing.offsets().floorPosition(offset));
+    }
+
+    /// The batch at `cursor`, and the intact ones that directly follow it.
+    private LogSlice verified(BatchCursor cursor, long limitOffset, int maxBytes) throws IOException {
+        long baseOffset = cursor.baseOffset();
+        int start = cursor.position();
+        int sizeBytes;
+        do {
+            sizeBytes = cursor.nextPosition() - start;
+        } while (cursor.nextOffset() < limitOffset
+                && cursor.peekSizeBytes() <= maxBytes - sizeBytes
+                && cursor.next()
+                && cursor.hole() == null
+                && cursor.nextOffset() <= limitOffset);
+        return slice(segment.file().acquire(), baseOffset, start, sizeBytes);
+    }
+
+    private LogSlice slice(Disk.DiskFile file, long baseOffset, int start, int sizeBytes) {
+        FileSlice slice = new FileSlice(segment, file, baseOffset, start, sizeBytes);
+        return file instanceof Tail tail ? new TailSlice(slice, tail) : slice;
+    }
+
+    /// Like [#find], but it trusts the headers, and does not read the batches.
+    Optional<LogSlice> locate(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) throws IOException {
+        if (state.nextOffset(index) <= fromOffset) return Optional.empty();
         boolean keepOpen = false;
-        SegmentReader reader = new SegmentReader(segment, end, state.damage());
+        SegmentReader reader = new SegmentReader(segment, end);
         try {
             long recent = recent(fromOffset);
             int start = position(reader, fromOffset, recent);
             if (start >= end) return Optional.empty();
-            int limit = limitPosition(reader, start, limitOffset);
+            int limit =
+                    limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset, recent(limitOffset));
             int sliceEnd = sliceEnd(reader, start, limit, maxBytes, atLeastOne);
             if (sliceEnd <= start) return Optional.of(new FileSlice.Empty(fromOffset));
             long baseOffset = recent >= 0 ? segment.baseOffset() + (recent >>> 32) : reader.baseOffsetAt(start);
-            if (segment.isUnverified(start, sliceEnd)) {
-                sliceEnd = new SliceVerifier(state, index, reader.file()).intactEnd(start, sliceEnd, baseOffset);
-                segment.onVerified(start, sliceEnd);
-                if (sliceEnd == start) throw new LogDamaged("batch at offset " + baseOffset + " is damaged");
-            }
             keepOpen = true;
-            FileSlice slice = new FileSlice(segment, reader.detachFile(), baseOffset, start, sliceEnd - start);
-            return Optional.of(slice.file() instanceof Tail tail ? new TailSlice(slice, tail) : slice);
+            return Optional.of(slice(reader.detachFile(), baseOffset, start, sliceEnd - start));
         } finally {
             if (!keepOpen) reader.close();
         }
@@ -70,8 +120,12 @@ final class SliceFinder {
 
     /// Position of the first batch that ends at or above `offset`.
     int position(long offset) throws IOException {
-        try (SegmentReader reader = new SegmentReader(segment, end, state.damage())) {
-            return position(reader, offset, recent(offset));
+        long recent = recent(offset);
+        if (recent >= 0) return RecentBatches.positionOf(recent);
+        try (BatchCursor cursor = state.cursor(index)) {
+            cursor.seek(offset);
+            cursor.expect(0);
+            return cursor.nextFrom(offset) ? cursor.position() : end;
         }
     }
 
@@ -84,11 +138,6 @@ final class SliceFinder {
     private long recent(long offset) {
         if (!state.isLast(index) || offset >= state.endOffset()) return -1;
         return RecentBatches.find(segment.file().recent(), offset - segment.baseOffset());
-    }
-
-    private int limitPosition(SegmentReader reader, int start, long limitOffset) throws IOException {
-        int limit = limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset, recent(limitOffset));
-        return state.files().damage().nextPosition(segment.baseOffset(), start, limit);
     }
 
     private int sliceEnd(SegmentReader reader, int start, int limit, int maxBytes, boolean atLeastOne)

@@ -2,12 +2,11 @@ package io.chronik.log.read;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogView.TimestampAndOffset;
-import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.segment.BatchCursor;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
-import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,28 +27,24 @@ final class TimeLookup {
     Optional<TimestampAndOffset> firstAtOrAfter(long timestampMs) throws IOException {
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
+            requireTimes(i);
             if (state.maxTimestamp(i) < timestampMs) continue;
             SegmentIndex index = state.files().indexes().of(segments.get(i));
             long floor = Math.max(index.times().floorOffset(timestampMs), state.startOffset());
-            Optional<TimestampAndOffset> found = scan(i, index.offsets().floorPosition(floor), timestampMs);
+            Optional<TimestampAndOffset> found = scan(i, floor, timestampMs);
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<TimestampAndOffset> scan(int i, int from, long timestampMs) throws IOException {
-        int end = state.endPosition(i);
-        try (SegmentReader reader = new SegmentReader(segments.get(i), end, state.damage())) {
-            int position = reader.behindDamage(from);
-            while (position < end) {
-                int at = reader.at(position);
-                if (BatchHeader.baseOffset(reader.window(), at) >= limitOffset) break;
-                if (BatchHeader.maxTimestamp(reader.window(), at) >= timestampMs
-                        && BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
-                    Optional<TimestampAndOffset> found = firstIn(reader, position, timestampMs);
-                    if (found.isPresent()) return found;
-                }
-                position = reader.behindDamage(position + reader.sizeAt(position));
+    private Optional<TimestampAndOffset> scan(int i, long fromOffset, long timestampMs) throws IOException {
+        try (BatchCursor cursor = state.cursor(i)) {
+            cursor.seek(fromOffset);
+            cursor.expect(0);
+            while (nextBatch(cursor, fromOffset)) {
+                if (BatchHeader.maxTimestamp(cursor.header(), 0) < timestampMs) continue;
+                var found = BatchTimes.firstAtOrAfter(cursor.batch(), 0, timestampMs, state.startOffset(), limitOffset);
+                if (found.isPresent()) return found;
             }
         }
         return Optional.empty();
@@ -61,6 +56,7 @@ final class TimeLookup {
         int bestSegment = -1;
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
+            requireTimes(i);
             long candidate = isWhole(i) ? state.maxTimestamp(i) : maxOfPart(i);
             if (candidate > best) {
                 best = candidate;
@@ -70,7 +66,7 @@ final class TimeLookup {
         if (best < 0) return Optional.empty();
         SegmentIndex index = state.files().indexes().of(segments.get(bestSegment));
         long floor = Math.max(index.times().floorOffset(best), state.startOffset());
-        return scan(bestSegment, index.offsets().floorPosition(floor), best);
+        return scan(bestSegment, floor, best);
     }
 
     private boolean isWhole(int i) {
@@ -79,36 +75,34 @@ final class TimeLookup {
 
     private long maxOfPart(int i) throws IOException {
         long max = Long.MIN_VALUE;
-        int end = state.endPosition(i);
-        try (SegmentReader reader = new SegmentReader(segments.get(i), end, state.damage())) {
-            int position = reader.behindDamage(0);
-            while (position < end) {
-                int at = reader.at(position);
-                if (BatchHeader.baseOffset(reader.window(), at) >= limitOffset) break;
-                if (BatchHeader.baseOffset(reader.window(), at) >= state.startOffset()) {
-                    max = Math.max(max, BatchHeader.maxTimestamp(reader.window(), at));
-                } else if (BatchHeader.lastOffset(reader.window(), at) >= state.startOffset()) {
-                    max = Math.max(max, BatchTimes.maxTimestamp(batchAt(reader, position), 0, state.startOffset()));
-                }
-                position = reader.behindDamage(position + reader.sizeAt(position));
+        try (BatchCursor cursor = state.cursor(i)) {
+            cursor.seek(state.startOffset());
+            while (nextBatch(cursor, state.startOffset())) {
+                max = Math.max(
+                        max,
+                        cursor.baseOffset() >= state.startOffset()
+                                ? BatchHeader.maxTimestamp(cursor.header(), 0)
+                                : BatchTimes.maxTimestamp(cursor.batch(), 0, state.startOffset()));
             }
         }
         return max;
     }
 
-    private Optional<TimestampAndOffset> firstIn(SegmentReader reader, int position, long timestampMs)
-            throws IOException {
-        return BatchTimes.firstAtOrAfter(batchAt(reader, position), 0, timestampMs, state.startOffset(), limitOffset);
+    /// Steps only over damage that has no intact copy, because any other may hold the answer.
+    private boolean nextBatch(BatchCursor cursor, long fromOffset) throws IOException {
+        while (cursor.nextFrom(fromOffset) && cursor.baseOffset() < limitOffset) {
+            DamagedRange hole = cursor.hole();
+            if (hole == null) return true;
+            if (state.awaitsRepair(hole)) throw state.files().damage().failure(hole);
+        }
+        return false;
     }
 
-    private static ByteBuffer batchAt(SegmentReader reader, int position) throws IOException {
-        ByteBuffer batch = ByteBuffer.allocate(reader.sizeAt(position));
-        reader.file().read(batch, position);
-        batch.flip();
-        if (!BatchHeader.hasValidCrc(batch, 0)) {
-            throw new LogDamaged("checksum differs at position " + position + " of "
-                    + reader.file().path());
+    /// A segment's largest timestamp and its time index know nothing of its unseen batches.
+    private void requireTimes(int i) {
+        for (DamagedRange range : state.files().damage().of(segments.get(i))) {
+            if (range.unseen() && state.awaitsRepair(range))
+                throw state.files().damage().failure(range);
         }
-        return batch;
     }
 }

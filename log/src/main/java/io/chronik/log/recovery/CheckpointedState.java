@@ -8,12 +8,12 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.segment.LogFiles;
+import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -101,18 +101,19 @@ final class CheckpointedState {
         return bases;
     }
 
-    /// The log start offset, given that the segments start at `bases`.
-    long startOffset(List<Long> bases) throws IOException {
-        OptionalLong stored = names.contains(OffsetCheckpoints.START_OFFSET)
-                ? OffsetCheckpoints.of(files).readStartOffset()
-                : OptionalLong.empty();
-        if (stored.isPresent()) return stored.getAsLong();
-        Optional<LogCheckpoint> checkpoint = checkpoint();
-        if (checkpoint.isPresent() && !checkpoint.get().segments().isEmpty()) {
-            return checkpoint.get().segments().getFirst().baseOffset();
-        }
-        if (!bases.isEmpty()) return bases.getFirst();
-        return checkpoint.map(LogCheckpoint::recoveryPoint).orElse(0L);
+    /// The log start offset. It is never taken from the segment files, or losing one would raise it.
+    long startOffset() throws IOException {
+        long stored = names.contains(OffsetCheckpoints.START_OFFSET)
+                ? OffsetCheckpoints.of(files).readStartOffset().orElse(0)
+                : 0;
+        return Math.max(stored, checkpoint().map(LogCheckpoint::startOffset).orElse(0L));
+    }
+
+    /// What a damaged commit journal has shown to be durable.
+    JournalGap journalGap() throws IOException {
+        return names.contains(JournalGap.FILE)
+                ? JournalGap.read(files.disk(), files.directory().path())
+                : JournalGap.NONE;
     }
 
     Optional<ProducerSnapshot> producers() throws IOException {
@@ -126,7 +127,9 @@ final class CheckpointedState {
     Optional<LeaderEpochHistory> epochs() throws IOException {
         if (closed != null) return Optional.of(closed.epochs());
         return names.contains(OffsetCheckpoints.LEADER_EPOCHS)
-                ? OffsetCheckpoints.of(files).readEpochs()
+                ? OffsetCheckpoints.of(files)
+                        .readEpochs()
+                        .filter(epochs -> written.isEmpty() || written.get().isCoveredBy(epochs))
                 : Optional.empty();
     }
 }

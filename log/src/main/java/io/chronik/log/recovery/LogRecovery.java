@@ -62,19 +62,20 @@ public final class LogRecovery {
         this.foundDurable = foundDurable;
     }
 
-    /// `ofCleanStop` is what the last clean shutdown recorded about this log.
-    public Recovered run(Optional<ClosedLog> ofCleanStop) throws IOException {
+    /// `ofCleanStop` is what the last clean shutdown recorded about this log. The log was durable below
+    /// `durableOffset`, whatever its own checkpoint says.
+    public Recovered run(Optional<ClosedLog> ofCleanStop, long durableOffset) throws IOException {
         Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
         return known.isPresent()
-                ? recover(known.get())
+                ? recover(known.get(), durableOffset)
                 : new Recovered(List.of(), false, 0, 0, 0, 0, LeaderEpochHistory.EMPTY, producers);
     }
 
-    private Recovered recover(CheckpointedState known) throws IOException {
+    private Recovered recover(CheckpointedState known, long durableOffset) throws IOException {
         List<Long> bases = known.segmentBases();
-        long startOffset = known.startOffset(bases);
+        long startOffset = known.startOffset();
         SegmentRecovery segments = new SegmentRecovery(files, settings, known, startOffset, foundDurable, nowMs);
-        segments.run(dropBelow(startOffset, bases, known));
+        segments.run(dropBelow(startOffset, bases, known), durableOffset);
         long endOffset = segments.endOffset();
         LeaderEpochHistory epochs = replay(segments.segments(), startOffset, endOffset, known);
         var _ = producers.snapshot(endOffset);
@@ -117,6 +118,7 @@ public final class LogRecovery {
         ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
         ProducerSnapshot snapshot = new StartSnapshot(files).orElse(checkpointed, log, endOffset);
         producers.restore(snapshot, log, endOffset);
+        if (!files.damage().ranges().isEmpty()) producers.remember(snapshot);
         long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();

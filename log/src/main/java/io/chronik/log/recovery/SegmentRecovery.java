@@ -5,6 +5,7 @@ import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.SegmentFile;
 import io.chronik.log.segment.BatchScanner;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.DamagedRanges;
@@ -12,6 +13,7 @@ import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.Segment.Metadata;
 import io.chronik.log.segment.SegmentIndex;
+import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// Opens and validates the segments of one log (ADR 0008). An instance is used once, on one thread.
 ///
 /// Data below the checkpoint's recovery point was durable, so it is accepted unread if the file sizes match, and is
-/// verified by its first read. Every batch above the recovery point is checked now. Invalid bytes fall into two
+/// verified by every read. Every batch above the recovery point is checked now. Invalid bytes fall into two
 /// cases:
 ///
 /// - A *torn tail* or *lost write* is data that was never durable, and so never acknowledged. It is recognized by
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
 /// - Anything else is *damage* to data that may have been acknowledged. The range is reported and kept, and the
 ///   valid batches after it are still served. Offsets below the recovery point are never assigned again, even if
 ///   their data is missing.
+///
+/// Each segment begins where the one before it ends, because compaction keeps the last batch of a segment. A gap
+/// between two files is therefore never the work of compaction. A missing file stays in the log as a damaged segment.
 ///
 /// Files are fsynced and dropped from the page cache before they are checked, so that recovery sees what is really
 /// on the disk (ADR 0036).
@@ -71,6 +76,12 @@ final class SegmentRecovery {
     private int lastEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
     private long scannedBytes;
 
+    /// A hole below this offset is damage, and not a lost write.
+    private long durableOffset;
+
+    /// The base offset of the file after the current one.
+    private long limitOffset;
+
     SegmentRecovery(
             LogFiles files,
             LogSettings settings,
@@ -92,14 +103,21 @@ final class SegmentRecovery {
 
     /// Opens the segments with the base offsets `bases`, as far as they continue the log. All are durable when it
     /// returns.
-    void run(List<Long> bases) throws IOException {
-        checkpoint.ifPresent(before -> before.damage().forEach(damage::report));
-        expectedOffset = bases.isEmpty() ? startOffset : Math.min(bases.getFirst(), firstKnown());
-        openSegments(bases);
+    void run(List<Long> bases, long knownDurableOffset) throws IOException {
+        JournalGap gap = known.journalGap();
         long recoveryPoint = checkpoint.map(LogCheckpoint::recoveryPoint).orElse(0L);
-        reportMissing(Math.max(recoveryPoint, startOffset));
+        durableOffset = Math.max(Math.max(knownDurableOffset, recoveryPoint), gap.durableEndOffset(0));
         damage.forgetBelow(startOffset);
+        expectedOffset = bases.isEmpty() ? firstKnown() : Math.min(bases.getFirst(), firstKnown());
+        openSegments(bases);
+        reportMissing(Math.max(Math.max(recoveryPoint, startOffset), gap.durableEndOffset(expectedOffset)));
+        if (!segments.isEmpty() && !damage.of(segments.getLast()).isEmpty()) rolled = true;
+        if (rolled && segments.getLast().isOpen()) seal(segments.getLast());
         makeDurable();
+    }
+
+    private void seal(Segment segment) {
+        files.indexes().onSealed(segment, segment.seal());
     }
 
     List<Segment> segments() {
@@ -118,9 +136,9 @@ final class SegmentRecovery {
     private long firstKnown() {
         if (checkpoint.isEmpty()) return startOffset;
         for (Metadata metadata : checkpoint.get().segments()) {
-            if (metadata.nextOffset() > startOffset) return metadata.baseOffset();
+            if (metadata.nextOffset() > startOffset) return Math.min(startOffset, metadata.baseOffset());
         }
-        return Math.max(startOffset, checkpoint.get().recoveryPoint());
+        return startOffset;
     }
 
     private void openSegments(List<Long> bases) throws IOException {
@@ -139,6 +157,8 @@ final class SegmentRecovery {
                 return;
             }
             boolean last = i == bases.size() - 1;
+            limitOffset = last ? Long.MAX_VALUE : bases.get(i + 1);
+            rolled = false;
             boolean trusted = metadata.isPresent() && matchesCheckpoint(metadata.get(), checkpoint.get());
             boolean intact =
                     trusted ? open(metadata.get(), checkpoint.get(), last) : scan(base, metadata, mayBeUnsynced, last);
@@ -158,25 +178,19 @@ final class SegmentRecovery {
     /// Whether the segment at `base` continues the log. Returns false if it overlaps the previous one or follows a
     /// lost write. Any other unexpected gap before it is reported as damage.
     private boolean continuesAt(long base, boolean mayBeUnsynced) {
-        Segment last = segments.isEmpty() ? null : segments.getLast();
-        boolean badTail = last != null && goodEnd < last.sizeBytes();
         if (base < expectedOffset) return false;
-        if (base > expectedOffset && mayBeUnsynced && !badTail && !gapsAllowed) return false;
-        if (badTail || (base > expectedOffset && !gapsAllowed)) {
-            damage.report(new DamagedRange(
-                    last == null ? expectedOffset : last.baseOffset(),
-                    last == null ? 0 : goodEnd,
-                    last == null ? 0 : last.sizeBytes(),
-                    expectedOffset,
-                    base));
-        }
-        expectedOffset = base;
+        Segment last = segments.isEmpty() ? null : segments.getLast();
+        if (last != null && goodEnd < last.sizeBytes()) reportTail(last, base);
+        boolean isLostWrite = last != null && mayBeUnsynced && expectedOffset >= durableOffset && base > startOffset;
+        if (base > expectedOffset && isLostWrite) return false;
+        reportMissing(base);
         return true;
     }
 
     private boolean matchesCheckpoint(Metadata metadata, LogCheckpoint checkpoint) throws IOException {
         long size = disk.size(files.directory().file(metadata.baseOffset(), PartitionDirectory.LOG_SUFFIX));
         boolean mayHaveGrown = metadata.equals(checkpoint.segments().getLast());
+        if (metadata.nextOffset() > limitOffset) return false;
         return mayHaveGrown ? size >= metadata.sizeBytes() : size == metadata.sizeBytes();
     }
 
@@ -185,7 +199,9 @@ final class SegmentRecovery {
         Segment segment = Segment.of(metadata, files.segmentFile(metadata.baseOffset()));
         if (!segment.isEmpty() && segment.newestMs() < 0) segment.onUntimed(modifiedMs(segment));
         segments.add(segment);
+        reportRemembered(metadata);
         goodEnd = metadata.sizeBytes();
+        if (metadata.nextOffset() == checkpoint.recoveryPoint()) lastEpoch = checkpoint.lastEpoch();
         expectedOffset = metadata.nextOffset();
         int size = (int) disk.size(segment.file().path());
         if (size == metadata.sizeBytes()
@@ -206,10 +222,32 @@ final class SegmentRecovery {
             throw new IOException("segment too large: " + segment.file().path());
         boolean intact = check(segment, 0, (int) size, mayBeUnsynced, last && metadata.isEmpty());
         if (metadata.isPresent() && expectedOffset < metadata.get().nextOffset()) {
-            reportTail(segment, metadata.get().nextOffset());
+            if (size < metadata.get().sizeBytes() && metadata.get().nextOffset() <= limitOffset)
+                addCut(metadata.get(), segments.removeLast().file(), goodEnd);
+            else if (expectedOffset < limitOffset)
+                reportTail(segment, Math.min(limitOffset, metadata.get().nextOffset()));
         }
-        if (!last && segment.isOpen()) segment.seal();
+        if (!last && segment.isOpen()) seal(segment);
         return intact;
+    }
+
+    private void reportRemembered(Metadata metadata) {
+        for (DamagedRange range : checkpoint.orElseThrow().damage()) {
+            if (range.segmentBaseOffset() == metadata.baseOffset() && range.toOffset() <= metadata.nextOffset())
+                damage.report(range);
+        }
+    }
+
+    /// Adds a segment of the checkpoint whose file has nothing from `position` on. Its indexes still apply.
+    private void addCut(Metadata metadata, SegmentFile file, int position) {
+        segments.add(Segment.of(metadata, file));
+        reportRemembered(metadata);
+        damage.report(new DamagedRange(
+                        metadata.baseOffset(), position, metadata.sizeBytes(), expectedOffset, metadata.nextOffset())
+                .withUnseen(false));
+        goodEnd = metadata.sizeBytes();
+        expectedOffset = metadata.nextOffset();
+        rolled = true;
     }
 
     /// An upper bound on when the segment's last batch was appended.
@@ -223,15 +261,13 @@ final class SegmentRecovery {
         scannedBytes += size - from;
         long modifiedMs = modifiedMs(segment);
         Disk.DiskFile file = segment.file().acquire();
-        try {
+        try (BatchScanner scanner = new BatchScanner(file::read, size)) {
             dropCachedPages(file, from);
-            BatchScanner scanner = new BatchScanner(file, size);
             SegmentScan scan = new SegmentScan(
                     segment,
                     scanner,
                     new SegmentScan.Start(from, expectedOffset, lastEpoch),
-                    gapsAllowed,
-                    mayBeUnsynced);
+                    new SegmentScan.Rules(gapsAllowed, mayBeUnsynced ? durableOffset : Long.MAX_VALUE, limitOffset));
             scan.run((buffer, at, position) -> {
                 segment.onAppended(buffer, at, position, settings.segment().indexIntervalBytes());
                 if (BatchHeader.maxTimestamp(buffer, at) < 0) segment.onUntimed(modifiedMs);
@@ -239,7 +275,7 @@ final class SegmentRecovery {
             scan.damage().forEach(damage::report);
             expectedOffset = scan.expectedOffset();
             lastEpoch = scan.lastEpoch();
-            return settleTail(file, scanner, scan, segment, mayBeUnsynced, last);
+            return settleTail(file, scanner, scan, segment, mayBeUnsynced && expectedOffset >= durableOffset, last);
         } finally {
             segment.file().release();
         }
@@ -270,6 +306,7 @@ final class SegmentRecovery {
             segment.skipTo(scanner.end(), expectedOffset);
             return true;
         }
+        if (scanner.isUnreadableFrom(goodEnd)) throw new IOException("cannot read the end of " + file.path());
         // Trailing zeros are normal for a busy log, whose blocks are preallocated.
         (last && scanner.zerosEnd(goodEnd, scanner.end()) == scanner.end() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("segment", file.path())
@@ -298,23 +335,34 @@ final class SegmentRecovery {
         int size = segment.sizeBytes();
         damage.report(new DamagedRange(segment.baseOffset(), goodEnd, size, expectedOffset, nextOffset));
         segment.skipTo(size, nextOffset);
-        if (segment.isOpen()) segment.seal();
+        if (segment.isOpen()) seal(segment);
         goodEnd = size;
         rolled = true;
         expectedOffset = nextOffset;
     }
 
-    /// Reports the data that was durable up to `recoveryPoint` but is now missing entirely.
-    private void reportMissing(long recoveryPoint) {
-        if (expectedOffset >= recoveryPoint) return;
-        if (segments.isEmpty()) {
-            if (startOffset < recoveryPoint) {
-                damage.report(new DamagedRange(expectedOffset, 0, 0, expectedOffset, recoveryPoint));
-            }
-            expectedOffset = recoveryPoint;
-            return;
+    /// Adds damaged segments for the offsets up to `endOffset`, which were durable and have no file.
+    private void reportMissing(long endOffset) {
+        if (segments.isEmpty() && endOffset <= startOffset) expectedOffset = Math.max(expectedOffset, endOffset);
+        if (expectedOffset >= endOffset) return;
+        for (Metadata metadata : checkpoint.map(LogCheckpoint::segments).orElse(List.of())) {
+            if (metadata.baseOffset() < expectedOffset || metadata.nextOffset() > endOffset) continue;
+            addUnknown(metadata.baseOffset());
+            if (metadata.nextOffset() > expectedOffset) addCut(metadata, files.segmentFile(expectedOffset), 0);
         }
-        reportTail(segments.getLast(), recoveryPoint);
+        addUnknown(endOffset);
+    }
+
+    private void addUnknown(long endOffset) {
+        if (expectedOffset >= endOffset) return;
+        if (segments.isEmpty() || segments.getLast().baseOffset() < expectedOffset) {
+            Segment missing = new Segment(expectedOffset, files.segmentFile(expectedOffset), nowMs);
+            missing.open(new SegmentIndex(expectedOffset));
+            missing.onUntimed(nowMs);
+            segments.add(missing);
+            goodEnd = 0;
+        }
+        reportTail(segments.getLast(), endOffset);
     }
 
     /// Fsyncs recovery's own changes and the directory entries of the scanned segments, which may exist only in

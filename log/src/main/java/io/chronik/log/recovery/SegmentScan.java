@@ -1,6 +1,6 @@
 package io.chronik.log.recovery;
 
-import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.Disk;
 import io.chronik.log.segment.BatchScanner;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
@@ -18,27 +18,31 @@ final class SegmentScan {
         void onBatch(ByteBuffer buffer, int at, int position);
     }
 
+    /// A shorter run of batches between two invalid regions may be a misplaced block.
+    private static final int ISLAND_BYTES = Disk.PAGE_BYTES;
+
     private final Segment segment;
     private final BatchScanner scanner;
-    private final boolean gapsAllowed;
-    private final boolean mayBeUnsynced;
+    private final Rules rules;
     private final List<DamagedRange> damage = new ArrayList<>();
     private int position;
     private long expectedOffset;
     private int lastEpoch;
     private boolean lostWrites;
 
-    /// `gapsAllowed` means that compaction may have removed offsets. `mayBeUnsynced` means that the data may never
-    /// have been durable, so a hole can be a lost write.
-    SegmentScan(Segment segment, BatchScanner scanner, Start start, boolean gapsAllowed, boolean mayBeUnsynced) {
+    SegmentScan(Segment segment, BatchScanner scanner, Start start, Rules rules) {
         this.segment = segment;
         this.scanner = scanner;
-        this.gapsAllowed = gapsAllowed;
-        this.mayBeUnsynced = mayBeUnsynced;
+        this.rules = rules;
         this.position = start.position;
         this.expectedOffset = start.offset;
         this.lastEpoch = start.epoch;
     }
+
+    /// @param compacted whether the log is known to have gaps; in any other, what follows a gap must confirm it
+    /// @param unsyncedOffset from here on the data may never have been durable, so a hole can be a lost write
+    /// @param limitOffset where the next segment begins
+    record Rules(boolean compacted, long unsyncedOffset, long limitOffset) {}
 
     record Start(int position, long offset, int epoch) {}
 
@@ -75,44 +79,26 @@ final class SegmentScan {
         return lostWrites;
     }
 
-    private boolean goodAt(int at) throws IOException {
-        if (!scanner.batchAt(at) || !fits(at, expectedOffset, lastEpoch)) return false;
-        ByteBuffer buffer = scanner.buffer();
-        int header = scanner.at(at);
-        int epoch = BatchHeader.leaderEpoch(buffer, header);
-        boolean jumps = BatchHeader.baseOffset(buffer, header) != expectedOffset || epoch > lastEpoch;
-        return !jumps || !contradictedByNext(at, BatchHeader.lastOffset(buffer, header) + 1, epoch);
-    }
-
-    /// Whether the batch at `at` continues a log that ended at `offset` in `epoch`.
-    private boolean fits(int at, long offset, int epoch) throws IOException {
-        scanner.headerAt(at);
-        ByteBuffer buffer = scanner.buffer();
-        int header = scanner.at(at);
-        long baseOffset = BatchHeader.baseOffset(buffer, header);
-        int batchEpoch = BatchHeader.leaderEpoch(buffer, header);
-        boolean offsetFits = gapsAllowed ? baseOffset >= offset : baseOffset == offset;
-        return offsetFits && (batchEpoch >= epoch || batchEpoch == RecordBatch.NO_PARTITION_LEADER_EPOCH);
-    }
-
     /// The CRC does not cover the base offset or the leader epoch. A jump in either is treated as corruption if the
     /// next batch fits the preceding log but does not fit after this batch.
-    private boolean contradictedByNext(int at, long nextOffset, int epoch) throws IOException {
-        int next = at + scanner.sizeAt(at);
-        if (!scanner.batchAt(next)) return false;
-        boolean fitsBefore = BatchHeader.baseOffset(scanner.buffer(), scanner.at(next)) > expectedOffset
-                && BatchHeader.leaderEpoch(scanner.buffer(), scanner.at(next)) >= lastEpoch;
-        return fitsBefore && !fits(next, nextOffset, epoch);
+    private boolean goodAt(int at) throws IOException {
+        if (!continuesAt(at)) return false;
+        boolean gap = scanner.baseOffset() != expectedOffset;
+        int epoch = scanner.leaderEpoch();
+        if (!gap && epoch <= lastEpoch) return true;
+        long nextOffset = scanner.nextOffset();
+        if (!continuesAt(at + scanner.sizeBytes()) || scanner.baseOffset() == expectedOffset) {
+            return !gap || rules.compacted || nextOffset == rules.limitOffset;
+        }
+        return (!gap || scanner.baseOffset() >= nextOffset) && scanner.leaderEpoch() >= epoch;
     }
 
     private void accept(Sink sink) throws IOException {
-        scanner.batchAt(position);
-        ByteBuffer buffer = scanner.buffer();
-        int at = scanner.at(position);
-        sink.onBatch(buffer, at, position);
-        expectedOffset = BatchHeader.lastOffset(buffer, at) + 1;
-        lastEpoch = Math.max(lastEpoch, BatchHeader.leaderEpoch(buffer, at));
-        position += scanner.sizeAt(position);
+        scanner.headerAt(position);
+        sink.onBatch(scanner.header(), 0, position);
+        expectedOffset = scanner.nextOffset();
+        lastEpoch = Math.max(lastEpoch, scanner.leaderEpoch());
+        position += scanner.sizeBytes();
     }
 
     /// Skips an invalid region if valid batches follow it. Returns false at a torn tail or a lost write.
@@ -120,12 +106,14 @@ final class SegmentScan {
         int from = position;
         int next = nextGood(from);
         if (next < 0) return false;
-        if (mayBeUnsynced && scanner.hasZeroSector(from, next)) {
+        if (expectedOffset >= rules.unsyncedOffset
+                && !scanner.isUnreadableFrom(from)
+                && scanner.hasZeroSector(from, next)) {
             lostWrites = true;
             return false;
         }
         scanner.headerAt(next);
-        long nextOffset = BatchHeader.baseOffset(scanner.buffer(), scanner.at(next));
+        long nextOffset = scanner.baseOffset();
         damage.add(new DamagedRange(segment.baseOffset(), from, next, expectedOffset, nextOffset));
         position = next;
         expectedOffset = nextOffset;
@@ -134,19 +122,45 @@ final class SegmentScan {
 
     private int nextGood(int from) throws IOException {
         if (scanner.headerAt(from)) {
-            int behind = from + scanner.sizeAt(from);
-            if (scanner.batchAt(behind) && continuesAt(behind)) return behind;
+            int behind = from + scanner.sizeBytes();
+            long offset = expectedOffset + scanner.nextOffset() - scanner.baseOffset();
+            if (continuesAt(behind) && scanner.baseOffset() == offset) return behind;
         }
-        int next = scanner.findBatch(from + 1, expectedOffset);
-        while (next >= 0 && !continuesAt(next)) next = scanner.findBatch(next + 1, expectedOffset);
+        int next = findAfter(from);
+        while (next >= 0) {
+            int end = runEnd(next);
+            int later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1);
+            if (later < 0) break;
+            next = later;
+        }
         return next;
     }
 
+    private int findAfter(int from) throws IOException {
+        int next = from;
+        do {
+            next = scanner.findBatch(next + 1, scanner.end(), expectedOffset);
+        } while (next >= 0 && !continuesAt(next));
+        return next;
+    }
+
+    private int runEnd(int from) throws IOException {
+        int end = from;
+        long offset = expectedOffset;
+        while (end - from <= ISLAND_BYTES && continuesAt(end) && scanner.baseOffset() >= offset) {
+            offset = scanner.nextOffset();
+            end += scanner.sizeBytes();
+        }
+        return end;
+    }
+
+    /// Whether there is a valid batch at `at` that can follow the log so far.
     private boolean continuesAt(int at) throws IOException {
-        scanner.headerAt(at);
-        ByteBuffer buffer = scanner.buffer();
-        int header = scanner.at(at);
-        return BatchHeader.baseOffset(buffer, header) >= expectedOffset
-                && BatchHeader.leaderEpoch(buffer, header) >= lastEpoch;
+        return scanner.batchAt(at)
+                && scanner.baseOffset() >= expectedOffset
+                && scanner.nextOffset() <= rules.limitOffset
+                && (at == 0 || scanner.nextOffset() - 1 - segment.baseOffset() <= Integer.MAX_VALUE)
+                && (scanner.leaderEpoch() >= lastEpoch
+                        || scanner.leaderEpoch() == RecordBatch.NO_PARTITION_LEADER_EPOCH);
     }
 }

@@ -4,6 +4,9 @@ import io.chronik.log.batch.EndMarker;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /// The transaction index (`.txnindex`) of one segment: the transactions whose abort marker is in this segment, in
 /// marker order. The log's lane appends to it and any thread reads it. A segment is rolled once it has [#MAX_COUNT]
@@ -90,5 +93,19 @@ public final class AbortedIndex {
             for (int i = 0; i < LONGS; i++) entries[at + i] = source.getLong();
         }
         return new AbortedIndex(entries, entryCount);
+    }
+
+    /// The producer id and the header of each abort marker in [fromOffset, toOffset), by the marker's offset.
+    public NavigableMap<Long, Map.Entry<Long, EndMarker.Began>> markers(long fromOffset, long toOffset) {
+        int size = count;
+        long[] snapshot = entries;
+        NavigableMap<Long, Map.Entry<Long, EndMarker.Began>> found = new TreeMap<>();
+        for (int at = firstEndingAt(fromOffset, snapshot, size) * LONGS;
+                at < size * LONGS && snapshot[at + 2] < toOffset;
+                at += LONGS) {
+            found.put(
+                    snapshot[at + 2], Map.entry(snapshot[at], new EndMarker.Began(snapshot[at + 1], snapshot[at + 3])));
+        }
+        return found;
     }
 }

@@ -1,79 +1,105 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
-/// Reads the batches of a segment file in order through one reusable buffer, the window. All positions are file
-/// positions. Not thread-safe.
-public final class BatchScanner {
-    private static final int WINDOW_BYTES = 1 << 20;
-    private static final int SECTOR_BYTES = 512;
-
+/// Looks for valid batches in a segment file. All positions are file positions. Not thread-safe.
+public final class BatchScanner implements AutoCloseable {
     /// A shorter run of zeros is no evidence of a lost write.
     private static final int MIN_ZEROS = 8;
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
 
-    private static final ThreadLocal<ByteBuffer> WINDOW =
-            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(WINDOW_BYTES));
-
-    private final DiskFile file;
+    private final FileWindow window;
     private final int end;
-    private ByteBuffer window;
+    private final ByteBuffer header = ByteBuffer.allocate(EndMarker.MAX_BYTES);
+    private final CRC32C crc = new CRC32C();
 
-    /// The file position of the window's first byte. The window's limit is the number of bytes that it holds.
-    private int windowAt;
-
-    public BatchScanner(DiskFile file, int end) {
-        this.file = file;
+    public BatchScanner(FileWindow.Source file, int end) {
+        this.window = new FileWindow(file, end);
         this.end = end;
-        this.window = WINDOW.get();
-        window.clear().limit(0);
     }
 
     public int end() {
         return end;
     }
 
+    void readAheadTo(long position) {
+        window.readAheadTo(position);
+    }
+
+    /// Whether the disk has failed to read something at or after `position`.
+    public boolean isUnreadableFrom(int position) {
+        return window.unreadableEnd() > position;
+    }
+
     /// Whether there is a plausible header at `position` whose batch ends within the file.
     public boolean headerAt(int position) throws IOException {
         if (end - position < BatchHeader.SIZE) return false;
-        load(position, BatchHeader.SIZE);
-        int at = at(position);
-        return BatchHeader.isPlausible(window, at) && BatchHeader.sizeBytes(window, at) <= end - position;
+        loadHeader(position, BatchHeader.SIZE);
+        if (!BatchHeader.isPlausible(header, 0) || BatchHeader.sizeBytes(header, 0) > end - position) return false;
+        if (EndMarker.isAt(header, 0)) loadHeader(position, sizeBytes());
+        return baseOffset() < nextOffset();
+    }
+
+    private void loadHeader(int position, int count) throws IOException {
+        header.put(0, window.bytes(), window.load(position, count), count);
     }
 
     /// Whether there is a complete batch with a valid CRC at `position`.
     public boolean batchAt(int position) throws IOException {
         if (!headerAt(position)) return false;
-        load(position, (int) BatchHeader.sizeBytes(window, at(position)));
-        return BatchHeader.hasValidCrc(window, at(position));
+        crc.reset();
+        for (int at = position + BatchHeader.ATTRIBUTES_AT, to = position + sizeBytes(); at < to; ) {
+            ByteBuffer piece = window.piece(at, to);
+            at += piece.remaining();
+            crc.update(piece);
+        }
+        return (int) crc.getValue() == header.getInt(BatchHeader.CRC_AT);
     }
 
-    public ByteBuffer buffer() {
-        return window;
+    /// The header that was checked last, at index 0. A transaction marker is there completely.
+    public ByteBuffer header() {
+        return header;
     }
 
-    /// The index in [#buffer()] of `position`, which must be the position that was checked last.
-    public int at(int position) {
-        return position - windowAt;
+    public int sizeBytes() {
+        return (int) BatchHeader.sizeBytes(header, 0);
     }
 
-    public int sizeAt(int position) {
-        return (int) BatchHeader.sizeBytes(window, at(position));
+    public long baseOffset() {
+        return BatchHeader.baseOffset(header, 0);
     }
 
-    /// The first position at or after `from` with a valid batch whose base offset is at least `minBaseOffset`, or
-    /// -1.
-    public int findBatch(int from, long minBaseOffset) throws IOException {
-        for (int position = from; position <= end - BatchHeader.SIZE; position++) {
+    public long nextOffset() {
+        return BatchHeader.lastOffset(header, 0) + 1;
+    }
+
+    public int leaderEpoch() {
+        return BatchHeader.leaderEpoch(header, 0);
+    }
+
+    /// The bytes [from, to), which are valid until the next call.
+    ByteBuffer bytes(int from, int to) throws IOException {
+        ByteBuffer first = window.piece(from, to);
+        if (first.remaining() == to - from) return first;
+        ByteBuffer all = ByteBuffer.allocate(to - from).put(first);
+        while (all.hasRemaining()) all.put(window.piece(from + all.position(), to));
+        return all.flip();
+    }
+
+    /// The first position in [from, to) with a valid batch whose base offset is at least `minBaseOffset`, or -1.
+    public int findBatch(int from, int to, long minBaseOffset) throws IOException {
+        for (int position = from; position <= to - BatchHeader.SIZE; position++) {
             // Skip zeros quickly: no header is all zeros, and a preallocated file can have megabytes of them.
-            position = Math.max(position, zerosEnd(position, end) - BatchHeader.SIZE);
+            position = Math.max(position, zerosEnd(position, to) - BatchHeader.SIZE);
             if (headerAt(position)
-                    && BatchHeader.baseOffset(window, at(position)) >= minBaseOffset
-                    && BatchHeader.baseOffset(window, at(position)) - minBaseOffset <= Integer.MAX_VALUE
+                    && baseOffset() >= minBaseOffset
+                    && baseOffset() - minBaseOffset <= Integer.MAX_VALUE
                     && batchAt(position)) {
                 return position;
             }
@@ -86,7 +112,7 @@ public final class BatchScanner {
     public boolean hasZeroSector(int from, int to) throws IOException {
         int sector = from;
         while (sector < to) {
-            int sectorEnd = Math.min(to, (sector / SECTOR_BYTES + 1) * SECTOR_BYTES);
+            int sectorEnd = Math.min(to, (sector / Disk.SECTOR_BYTES + 1) * Disk.SECTOR_BYTES);
             if (sectorEnd - sector >= MIN_ZEROS && zerosEnd(sector, sectorEnd) == sectorEnd) return true;
             sector = sectorEnd;
         }
@@ -96,33 +122,24 @@ public final class BatchScanner {
     /// Whether the file ends inside the batch that begins at `position`.
     public boolean isCutShort(int position) throws IOException {
         if (end - position < BatchHeader.SIZE) return true;
-        load(position, BatchHeader.SIZE);
-        return BatchHeader.isPlausible(window, at(position))
-                && BatchHeader.sizeBytes(window, at(position)) > end - position;
+        loadHeader(position, BatchHeader.SIZE);
+        return BatchHeader.isPlausible(header, 0) && BatchHeader.sizeBytes(header, 0) > end - position;
     }
 
     /// The position of the first nonzero byte in [from, to), or `to` if there is none.
     public int zerosEnd(int from, int to) throws IOException {
         for (int position = from; position < to; ) {
-            load(position, 1);
-            if (window.get(at(position)) != 0) return position;
-            int count = Math.min(Math.min(to - position, window.limit() - at(position)), ZEROS.limit());
-            int other = window.slice(at(position), count).mismatch(ZEROS.slice(0, count));
+            if (window.bytes().get(window.load(position, 1)) != 0) return position;
+            ByteBuffer piece = window.piece(position, position + Math.min(to - position, ZEROS.limit()));
+            int other = piece.mismatch(ZEROS.slice(0, piece.limit()));
             if (other >= 0) return position + other;
-            position += count;
+            position += piece.limit();
         }
         return to;
     }
 
-    /// Makes [position, position + count) part of the window.
-    private void load(int position, int count) throws IOException {
-        if (position >= windowAt && position + count <= windowAt + window.limit()) return;
-        if (window.capacity() < count) window = ByteBuffer.allocateDirect(count);
-        int wanted = Math.min(window.capacity(), end - position);
-        window.clear().limit(wanted);
-        int read = file.read(window, position);
-        window.flip();
-        windowAt = position;
-        if (read < count) throw new IOException("unexpected end of " + file.path() + " at " + (position + read));
+    @Override
+    public void close() {
+        window.close();
     }
 }

@@ -2,19 +2,35 @@ package io.chronik.log.segment;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The ranges of one log that are known to be damaged. Recovery and reads report them from any thread. A range is
-/// remembered as long as its offsets are part of the log.
+/// remembered until it is repaired or its offsets leave the log.
 public final class DamagedRanges {
     private static final Logger LOG = LoggerFactory.getLogger(DamagedRanges.class);
 
     private final TopicIdPartition id;
     private volatile List<DamagedRange> ranges = List.of();
+
+    /// The ranges for which the last repair found no intact copy.
+    private volatile List<DamagedRange> withoutCopy = List.of();
+
+    /// Null if nothing repairs this log.
+    private volatile @Nullable Runnable repairer;
+
+    private final AtomicBoolean checkpointsDue = new AtomicBoolean();
+    private final AtomicInteger rewriteCount = new AtomicInteger();
+    private long startOffset;
+
+    /// The end of the unseen ranges that are below the start offset, and so are never repaired.
+    private long forgottenEndOffset;
 
     public DamagedRanges(TopicIdPartition id) {
         this.id = id;
@@ -25,18 +41,29 @@ public final class DamagedRanges {
         return ranges;
     }
 
-    /// Reports damage that a reader found through a possibly stale view, unless the log has been truncated since.
-    /// The log publishes a truncation before it clears the damage above it, so a stale report is either ignored or
-    /// cleared.
-    public synchronized void report(DamagedRange range, BooleanSupplier notTruncated) {
-        if (notTruncated.getAsBoolean()) report(range);
+    /// `listener` runs on any thread when there is something to repair. It must not block or use the log.
+    public void repairWith(Runnable listener) {
+        repairer = listener;
+        if (!ranges.isEmpty()) listener.run();
+    }
+
+    /// Reports damage in `segment`, unless it is outdated. The log marks a segment before it changes its file, and
+    /// clears its damage afterwards, so a stale report is either ignored or cleared.
+    public synchronized void report(DamagedRange range, Segment segment) {
+        if (!segment.isOutdated()) report(range);
     }
 
     public synchronized void report(DamagedRange range) {
-        if (ranges.contains(range)) return;
-        ranges = Stream.concat(ranges.stream(), Stream.of(range))
-                .sorted(Comparator.comparingLong(DamagedRange::fromOffset))
-                .toList();
+        if (isForgotten(range)) return;
+        List<DamagedRange> touched = ranges.stream().filter(range::touches).toList();
+        DamagedRange merged = touched.stream().reduce(range, DamagedRange::union);
+        if (ranges.contains(merged)) return;
+        replace(touched::contains, List.of(merged));
+        if (!touched.contains(merged.withUnseen(false))) log(merged);
+        wakeRepairer();
+    }
+
+    private void log(DamagedRange range) {
         LOG.atError()
                 .addKeyValue("partition", id)
                 .addKeyValue("fromOffset", range.fromOffset())
@@ -47,43 +74,90 @@ public final class DamagedRanges {
                 .log("log is damaged: the intact records are still served, and nothing is truncated");
     }
 
-    public synchronized void forgetBelow(long startOffset) {
-        ranges = ranges.stream().filter(range -> range.toOffset() > startOffset).toList();
+    private void wakeRepairer() {
+        Runnable listener = repairer;
+        if (listener != null) listener.run();
+    }
+
+    private void replace(Predicate<DamagedRange> removed, List<DamagedRange> added) {
+        ranges = Stream.concat(ranges.stream().filter(removed.negate()), added.stream())
+                .sorted(Comparator.comparingLong(DamagedRange::fromOffset))
+                .toList();
+    }
+
+    /// A segment was rewritten, and now has the damage `left`.
+    public synchronized void onRewritten(long segmentBaseOffset, List<DamagedRange> left) {
+        rewriteCount.incrementAndGet();
+        replace(range -> range.segmentBaseOffset() == segmentBaseOffset, left);
+        forgetBelow(startOffset);
+    }
+
+    /// A view with an older count has the indexes and the last stable offset from before a repair.
+    public int rewriteCount() {
+        return rewriteCount.get();
+    }
+
+    /// Replaces the list of ranges that have no intact copy.
+    public void onNoIntactCopy(List<DamagedRange> lost) {
+        withoutCopy = List.copyOf(lost);
+    }
+
+    public boolean awaitsRepair(DamagedRange range) {
+        return repairer != null && !withoutCopy.contains(range);
+    }
+
+    /// Asks for a check of the checkpoint files, which only the log's lane can do.
+    public void requestCheckpointCheck() {
+        checkpointsDue.set(true);
+        wakeRepairer();
+    }
+
+    public boolean takeCheckpointCheck() {
+        return checkpointsDue.getAndSet(false);
+    }
+
+    public synchronized void forgetBelow(long newStartOffset) {
+        startOffset = newStartOffset;
+        replace(this::isForgotten, List.of());
+    }
+
+    private boolean isForgotten(DamagedRange range) {
+        if (range.toOffset() > startOffset) return false;
+        if (range.unseen()) forgottenEndOffset = Math.max(forgottenEndOffset, range.toOffset());
+        return true;
+    }
+
+    /// The end of the unseen ranges that were dropped unrepaired since the last call, or 0.
+    public synchronized long takeForgottenEndOffset() {
+        long taken = forgottenEndOffset;
+        forgottenEndOffset = 0;
+        return taken;
     }
 
     public synchronized void forgetFrom(long endOffset) {
-        ranges = ranges.stream().filter(range -> range.fromOffset() < endOffset).toList();
+        startOffset = Math.min(startOffset, endOffset);
+        ranges = ranges.stream()
+                .filter(range -> range.fromOffset() < endOffset)
+                .map(range -> range.below(endOffset))
+                .toList();
     }
 
     public void check(long offset) {
-        for (DamagedRange range : ranges) {
-            if (range.contains(offset)) {
-                throw new LogDamaged(
-                        id + ": offsets [" + range.fromOffset() + ", " + range.toOffset() + ") are damaged");
-            }
-        }
+        for (DamagedRange range : ranges) if (range.contains(offset)) throw failure(range);
     }
 
-    /// The start of the first damaged range after `position` in a segment, or `end` if there is none.
-    public int nextPosition(long segmentBaseOffset, int position, int end) {
-        int next = end;
-        for (DamagedRange range : ranges) {
-            if (range.segmentBaseOffset() == segmentBaseOffset && range.fromPosition() > position) {
-                next = Math.min(next, range.fromPosition());
-            }
-        }
-        return next;
+    public LogDamaged failure(DamagedRange range) {
+        return new LogDamaged(
+                id + ": offsets [" + range.fromOffset() + ", " + range.toOffset() + ") are damaged",
+                awaitsRepair(range));
     }
 
-    /// Where to truncate a segment whose valid batches below `endOffset` end at `position`. That is earlier than
-    /// `position` if a damaged range before it extends beyond `endOffset`.
-    public int truncationPosition(long segmentBaseOffset, long endOffset, int position) {
-        int truncateAt = position;
-        for (DamagedRange range : ranges) {
-            if (range.segmentBaseOffset() == segmentBaseOffset && range.toOffset() > endOffset) {
-                truncateAt = Math.min(truncateAt, range.fromPosition());
-            }
-        }
-        return truncateAt;
+    public List<DamagedRange> of(Segment segment) {
+        List<DamagedRange> all = ranges;
+        return all.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(range -> range.segmentBaseOffset() == segment.baseOffset())
+                        .toList();
     }
 }

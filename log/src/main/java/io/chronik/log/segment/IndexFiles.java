@@ -6,8 +6,8 @@ import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.PartitionDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Reads and writes `.index`, `.timeindex` and `.txnindex` files. They are never fsynced. Instead, the checkpoint
@@ -63,6 +63,17 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
         }
     }
 
+    /// Whether the files match `seal` on the disk itself.
+    public boolean isIntact(long baseOffset, SegmentIndex.Seal seal) throws IOException {
+        for (String suffix : List.of(
+                PartitionDirectory.INDEX_SUFFIX,
+                PartitionDirectory.TIME_INDEX_SUFFIX,
+                PartitionDirectory.ABORTED_INDEX_SUFFIX)) {
+            directory.dropCached(path(baseOffset, suffix));
+        }
+        return read(baseOffset, seal).isPresent();
+    }
+
     /// Reads the indexes that `seal` describes. Empty if a file is missing or does not match.
     Optional<SegmentIndex> read(long baseOffset, SegmentIndex.Seal seal) throws IOException {
         Optional<ByteBuffer> offsets = read(
@@ -91,7 +102,7 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
             if (file.size() < sizeBytes || file.read(bytes, 0) < sizeBytes) return Optional.empty();
             bytes.flip();
             return BatchHeader.checksum(bytes, 0, sizeBytes) == crc ? Optional.of(bytes) : Optional.empty();
-        } catch (NoSuchFileException missing) {
+        } catch (IOException missingOrUnreadable) {
             return Optional.empty();
         }
     }

@@ -1,9 +1,11 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.SegmentFile;
+import java.io.IOException;
 
 /// The files of one log: its directory, its indexes, and the ranges that are known to be damaged. This is all that
 /// reads, recovery, checkpoints and compaction need to reach the disk. Thread-safe.
@@ -12,5 +14,10 @@ public record LogFiles(
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.
     public SegmentFile segmentFile(long baseOffset) {
         return new SegmentFile(openFiles, directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));
+    }
+
+    /// For a sealed segment, or on the log's lane.
+    public BatchCursor cursor(Segment segment, LeaderEpochHistory epochs) throws IOException {
+        return BatchCursor.open(BatchCursor.Expected.of(segment, indexes.of(segment), epochs), damage);
     }
 }

@@ -82,4 +82,30 @@ public final class OffsetIndex {
         for (int i = 0; i < entryCount; i++) entries[i] = source.getLong();
         return new OffsetIndex(baseOffset, entries, entryCount);
     }
+
+    int positionOf(int entry) {
+        return (int) entries[entry];
+    }
+
+    long lastOffsetOf(int entry) {
+        return baseOffset + (entries[entry] >>> 32);
+    }
+
+    /// The first entry at or after `position`, or the number of entries.
+    int entryFrom(int position) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (positionOf(middle) < position) low = middle + 1;
+            else high = middle;
+        }
+        return low;
+    }
+
+    /// The greatest indexed last offset that is not above `offset`, or the base offset.
+    public long floorOffset(long offset) {
+        int position = floorPosition(offset);
+        return position == 0 ? baseOffset : lastOffsetOf(entryFrom(position));
+    }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// only on the log's lane. A sealed segment never changes. Other threads reach a segment through a published
 /// `LogState`, which has its own copy of the active segment's end.
 public final class Segment implements SegmentInfo {
+    /// An index with this many entries gets no further ones for gaps.
+    private static final int MAX_GAP_ENTRIES = 1 << 17;
+
     private final long baseOffset;
     private final SegmentFile file;
     private final long createdMs;
@@ -38,10 +41,10 @@ public final class Segment implements SegmentInfo {
 
     private volatile boolean deleted;
 
-    /// How many bytes recovery accepted from a checkpoint without reading them. The first read verifies them.
-    private int trustedBytes;
+    private volatile boolean outdated;
 
-    private @Nullable VerifiedParts verified;
+    /// The position of the last batch, or -1 if it is indexed or unknown.
+    private int unindexedPosition = -1;
 
     /// What a checkpoint stores about a segment, up to some batch boundary.
     public record Metadata(
@@ -75,8 +78,7 @@ public final class Segment implements SegmentInfo {
         segment.untimedMs = metadata.untimedMs;
         segment.indexSeal = metadata.index;
         segment.nameDurable = true;
-        segment.trustedBytes = metadata.sizeBytes;
-        segment.verified = new VerifiedParts();
+
         return segment;
     }
 
@@ -172,7 +174,15 @@ public final class Segment implements SegmentInfo {
             maxTimestampOffset = lastOffset;
         }
         SegmentIndex growing = index;
-        if (growing != null && bytesSinceIndexed > indexIntervalBytes) {
+        // Next to a gap, a changed base offset could still ascend. The index pins the batches on both sides.
+        boolean pins = growing != null
+                && BatchHeader.baseOffset(buffer, at) > nextOffset
+                && growing.offsets().count() < MAX_GAP_ENTRIES;
+        if (growing != null && pins && unindexedPosition >= 0)
+            growing.offsets().append(nextOffset - 1, unindexedPosition);
+        unindexedPosition = position;
+        if (growing != null && (pins || bytesSinceIndexed > indexIntervalBytes)) {
+            unindexedPosition = -1;
             growing.offsets().append(lastOffset, position);
             growing.times().append(maxTimestamp, maxTimestampOffset);
             bytesSinceIndexed = 0;
@@ -209,10 +219,11 @@ public final class Segment implements SegmentInfo {
         if (!isOpen()) indexSeal = seal;
     }
 
-    /// Extends the segment over damaged bytes at its end, up to `position`. It must be sealed next.
+    /// Extends the segment over damaged bytes at its end, up to `position`.
     public void skipTo(int position, long offset) {
         sizeBytes = position;
         nextOffset = offset;
+        unindexedPosition = -1;
     }
 
     public Metadata metadata() {
@@ -231,15 +242,13 @@ public final class Segment implements SegmentInfo {
                 seal);
     }
 
-    /// Whether [from, to) includes bytes that this process has not verified yet.
-    public boolean isUnverified(int from, int to) {
-        VerifiedParts parts = verified;
-        return parts != null && from < trustedBytes && !parts.covers(from, Math.min(to, trustedBytes));
+    /// Whether the log has changed or closed the file, so that this object no longer describes it.
+    public boolean isOutdated() {
+        return outdated || deleted;
     }
 
-    public void onVerified(int from, int to) {
-        VerifiedParts parts = verified;
-        if (parts != null) parts.add(from, to, trustedBytes);
+    public void onOutdated() {
+        outdated = true;
     }
 
     public boolean isNameDurable() {

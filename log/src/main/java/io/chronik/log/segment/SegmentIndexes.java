@@ -1,5 +1,6 @@
 package io.chronik.log.segment;
 
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.segment.SegmentIndex.Seal;
 import java.io.IOException;
 import java.util.Optional;
@@ -68,6 +69,16 @@ public final class SegmentIndexes {
         return rebuilt;
     }
 
+    /// Writes the index files of a sealed segment again if they do not match its seal.
+    public void verify(Segment segment) throws IOException {
+        Seal seal = segment.indexSeal();
+        if (seal == null || files.isIntact(segment.baseOffset(), seal)) return;
+        SegmentIndex index = of(segment);
+        if (segment.isOpen() || segment.isOutdated()) return;
+        files.delete(segment.baseOffset());
+        keep(segment, index);
+    }
+
     private void keep(Segment segment, SegmentIndex rebuilt) {
         Seal seal = rebuilt.seal();
         segment.onIndexRebuilt(seal);
@@ -93,11 +104,10 @@ public final class SegmentIndexes {
 
     /// Applies the batches of `source` before position `end` to `target`, an empty segment over the same file.
     public void replay(Segment source, Segment target, int end) throws IOException {
-        try (SegmentReader reader = new SegmentReader(source, end, damage.ranges())) {
-            int position = reader.behindDamage(0);
-            while (position < end) {
-                target.onAppended(reader.window(), reader.at(position), position, indexIntervalBytes);
-                position = reader.behindDamage(position + reader.sizeAt(position));
+        var expected = BatchCursor.Expected.of(source, inMemory(source).orElse(null), LeaderEpochHistory.EMPTY);
+        try (BatchCursor cursor = BatchCursor.open(expected, damage)) {
+            while (cursor.nextPosition() < end && cursor.nextToReplay(0) && cursor.position() < end) {
+                target.onAppended(cursor.header(), 0, cursor.position(), indexIntervalBytes);
             }
         }
     }

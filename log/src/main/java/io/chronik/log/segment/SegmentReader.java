@@ -1,15 +1,13 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.batch.EndMarker;
 import io.chronik.log.disk.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds batch boundaries in one segment by skipping from header to header, starting at a position from an index.
-/// An instance serves one read, on any thread.
+/// It verifies nothing, unlike [BatchCursor]. An instance serves one read, on any thread.
 public final class SegmentReader implements AutoCloseable {
     private static final int WINDOW_BYTES = 4096;
 
@@ -22,7 +20,6 @@ public final class SegmentReader implements AutoCloseable {
     private final Segment segment;
     private final DiskFile file;
     private final int end;
-    private final List<DamagedRange> damage;
 
     /// Empty until a header is needed. A read at the end of the log needs none.
     private ByteBuffer window = NO_WINDOW;
@@ -30,25 +27,20 @@ public final class SegmentReader implements AutoCloseable {
     private int windowAt;
 
     /// `end` must be a batch boundary.
-    public SegmentReader(Segment segment, int end, List<DamagedRange> damage) throws IOException {
+    public SegmentReader(Segment segment, int end) throws IOException {
         this.segment = segment;
         this.file = segment.file().acquire();
         this.end = end;
-        this.damage = damage;
-    }
-
-    public DiskFile file() {
-        return file;
     }
 
     /// The position of the first batch at or after position `from` whose last offset is at least `offset`, or the
     /// end if there is none.
     public int find(long offset, int from) throws IOException {
-        int position = behindDamage(from);
+        int position = from;
         while (position < end) {
             int at = header(position);
             if (BatchHeader.lastOffset(window, at) >= offset) return position;
-            position = behindDamage(position + sizeAt(position));
+            position += sizeAt(position);
         }
         return end;
     }
@@ -60,7 +52,6 @@ public final class SegmentReader implements AutoCloseable {
             int next = position + sizeAt(position);
             if (next > limit) return position;
             position = next;
-            if (behindDamage(position) != position) return position;
         }
         return position;
     }
@@ -73,19 +64,10 @@ public final class SegmentReader implements AutoCloseable {
         return BatchHeader.baseOffset(window(), header(position));
     }
 
-    public int behindDamage(int position) {
-        for (DamagedRange range : damage) {
-            if (range.segmentBaseOffset() == segment.baseOffset() && range.fromPosition() == position) {
-                return Math.min(end, range.toPosition());
-            }
-        }
-        return position;
-    }
-
     /// Loads the header at `position` and returns its index in the window.
     private int header(int position) throws IOException {
         boolean outside = position < windowAt || position + BatchHeader.SIZE > windowAt + window.limit();
-        if (outside || isMarkerCutOff(position - windowAt)) {
+        if (outside) {
             window().clear().limit(Math.min(WINDOW_BYTES, end - position));
             file.read(window, position);
             window.flip();
@@ -105,13 +87,7 @@ public final class SegmentReader implements AutoCloseable {
         if (window.capacity() > 0) SPARE_WINDOW.set(window);
     }
 
-    /// A transaction marker must be loaded completely, because its content follows the header.
-    private boolean isMarkerCutOff(int at) {
-        return EndMarker.isAt(window, at) && at + BatchHeader.sizeBytes(window, at) > window.limit();
-    }
-
-    /// The buffer that [#at] refers to.
-    public ByteBuffer window() {
+    private ByteBuffer window() {
         if (window.capacity() > 0) return window;
         ByteBuffer spare = SPARE_WINDOW.get();
         SPARE_WINDOW.remove();
@@ -119,10 +95,6 @@ public final class SegmentReader implements AutoCloseable {
                 .clear()
                 .limit(0);
         return window;
-    }
-
-    public int at(int position) throws IOException {
-        return header(position);
     }
 
     /// Ends the read but keeps the file acquired. The caller must release it.

@@ -115,15 +115,22 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     static Optional<JournalRecord> parse(ByteBuffer buffer, long position) {
         int size = buffer.limit();
         if (size < HEADER_BYTES || claimedBytes(buffer, 0, position) != size) return Optional.empty();
+        return buffer.getInt(CRC_AT) == checksum(buffer, size, position) ? parseUnchecked(buffer) : Optional.empty();
+    }
+
+    /// What a record says that may be corrupt.
+    static Optional<JournalRecord> parseUnchecked(ByteBuffer buffer) {
+        int size = buffer.limit();
         int parts = buffer.getInt(PARTS_AT);
         if (parts < 0 || HEADER_BYTES + (long) parts * ENTRY_BYTES > size) return Optional.empty();
-        if (buffer.getInt(CRC_AT) != checksum(buffer, size, position)) return Optional.empty();
+
         List<Entry> entries = new ArrayList<>(parts);
         int dataAt = HEADER_BYTES + parts * ENTRY_BYTES;
         for (int i = 0; i < parts; i++) {
             int at = HEADER_BYTES + i * ENTRY_BYTES;
             Uuid topicId = new Uuid(buffer.getLong(at), buffer.getLong(at + 8));
             int bytes = buffer.getInt(at + 32);
+            if (bytes < 0 || bytes > size - dataAt) break;
             entries.add(new Entry(
                     topicId, buffer.getInt(at + 16), buffer.getLong(at + 20), buffer.getInt(at + 28), bytes, dataAt));
             dataAt += bytes;

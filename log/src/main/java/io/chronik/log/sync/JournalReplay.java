@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -34,6 +35,9 @@ public final class JournalReplay {
     private final ByteBuffer window;
 
     private long windowAt;
+
+    /// The records with a wrong checksum. Most are partly overwritten, and no longer needed.
+    private final List<Found> corrupt = new ArrayList<>();
 
     /// A valid record and its position in the journal.
     private record Found(long at, JournalRecord record) {}
@@ -65,7 +69,9 @@ public final class JournalReplay {
         try (DiskFile journal = disk.open(path, false)) {
             JournalReplay replay = new JournalReplay(disk, journal, syncs);
             List<Found> records = replay.records();
-            replay.replay(needed(records), partitions);
+            List<Found> needed = needed(records);
+            replay.replay(needed, partitions);
+            if (missingCount(needed) > 0) replay.recordGaps(needed, partitions);
             return lastSequence(records);
         }
     }
@@ -158,6 +164,10 @@ public final class JournalReplay {
             if (record.isPresent()) {
                 records.add(new Found(at, record.get()));
                 onFound.accept(record.get(), window.slice(load(at, claimed), claimed));
+            } else if (possible) {
+                JournalRecord claim = JournalRecord.parseUnchecked(window.slice(load(at, claimed), claimed))
+                        .orElse(null);
+                if (claim != null) corrupt.add(new Found(at, claim));
             }
             at += record.isPresent() ? claimed : Disk.SECTOR_BYTES;
         }
@@ -183,7 +193,7 @@ public final class JournalReplay {
         JournalRecord newest = records.getLast().record;
         List<Found> needed =
                 records.stream().filter(found -> newest.needs(found.record)).toList();
-        long missing = newest.sequence() - newest.neededFrom() + 1 - needed.size();
+        long missing = missingCount(needed);
         if (missing > 0) {
             LOG.atError()
                     .addKeyValue("missing", missing)
@@ -192,5 +202,36 @@ public final class JournalReplay {
                     .log("commit journal damaged: the records of the missing group commits may be lost");
         }
         return needed;
+    }
+
+    private static long missingCount(List<Found> needed) {
+        if (needed.isEmpty()) return 0;
+        JournalRecord newest = needed.getLast().record;
+        return newest.sequence() - newest.neededFrom() + 1 - needed.size();
+    }
+
+    /// A record is written only after the one before it is durable, so a missing one is not a torn write.
+    private void recordGaps(List<Found> needed, Path partitions) throws IOException {
+        JournalRecord newest = needed.getLast().record;
+        Map<Path, JournalGap> gaps = new TreeMap<>();
+        for (Found found : needed) addTo(gaps, found, true, partitions);
+        for (Found found : corrupt) {
+            if (newest.needs(found.record) && found.record.sequence() < newest.sequence())
+                addTo(gaps, found, false, partitions);
+        }
+        for (var gap : gaps.entrySet()) gap.getValue().write(disk, gap.getKey());
+    }
+
+    private void addTo(Map<Path, JournalGap> gaps, Found found, boolean intact, Path partitions) throws IOException {
+        for (Entry entry : found.record.entries()) {
+            Path directory = partitions.resolve(PartitionDirectory.name(entry.topicId(), entry.partition()));
+            if (!disk.exists(directory)) continue;
+            JournalGap gap = gaps.get(directory);
+            if (gap == null) gap = JournalGap.read(disk, directory);
+            window.limit(0);
+            read(found.at + entry.dataAt(), entry.bytes());
+            gap.add(window, intact);
+            gaps.put(directory, gap);
+        }
     }
 }

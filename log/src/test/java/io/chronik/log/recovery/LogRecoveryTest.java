@@ -131,7 +131,7 @@ class LogRecoveryTest {
         assertThatThrownBy(() -> view.read(20, 100, 1 << 20, true)).isInstanceOf(LogDamaged.class);
         assertThatThrownBy(() -> view.read(21, 100, 1 << 20, true)).isInstanceOf(LogDamaged.class);
         appendable(log);
-        assertThat(disk.content(logs.segment(0))).hasSizeGreaterThan(ends.getLast());
+        assertThat(disk.content(logs.segment(0))).hasSize(ends.getLast());
     }
 
     @Test
@@ -164,7 +164,8 @@ class LogRecoveryTest {
         PartitionLog log = logs.open(SMALL);
 
         // Then
-        assertThat(log.view().damage()).containsExactly(new DamagedRange(0, 0, 0, 0, second));
+        assertThat(log.view().damage())
+                .containsExactly(new DamagedRange(0, 0, ends.get((int) second / 2 - 1), 0, second).withUnseen(false));
         assertThat(TestLogs.readAll(log.view(), second)).isEqualTo(values.subList((int) second, 40));
         appendable(log);
     }
@@ -239,9 +240,10 @@ class LogRecoveryTest {
     @Test
     void readsOnlyWhatWasAppendedAfterTheRecoveryPoint() throws IOException {
         // Given
-        killedLog(LogSettings.defaults());
-        logs.stop(logs.open(LogSettings.defaults()));
-        PartitionLog log = logs.open(LogSettings.defaults());
+        LogSettings indexed = TestSettings.segmentBytes(1 << 20);
+        killedLog(indexed);
+        logs.stop(logs.open(indexed));
+        PartitionLog log = logs.open(indexed);
         log.appendAsLeader(Batches.of(1000, "behind"), 3, Origin.CLIENT, 6_000);
         TestLogs.sync(log);
         disk.kill();
@@ -249,7 +251,7 @@ class LogRecoveryTest {
         disk.corrupt(logs.segment(0), 100, 1);
 
         // When
-        PartitionLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(indexed);
 
         // Then
         assertThat(reopened.view().endOffset()).isEqualTo(41);

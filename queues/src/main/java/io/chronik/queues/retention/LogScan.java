@@ -13,7 +13,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Looks for the records that a [KeepRule] keeps. It reads the disk, and throws `LogFailure` if that fails. Damaged
-/// ranges are skipped, because nobody can receive their records. Not thread-safe.
+/// ranges without an intact copy are skipped, because nobody can receive their records. Not thread-safe.
 final class LogScan {
     private static final int READ_BYTES = 1 << 20;
 
@@ -67,7 +67,7 @@ final class LogScan {
 
     private long skipDamage() {
         for (var damaged : log.damage()) {
-            if (damaged.fromOffset() <= offset && offset < damaged.toOffset()) offset = damaged.toOffset();
+            if (damaged.contains(offset) && !log.awaitsRepair(damaged)) offset = damaged.toOffset();
         }
         return offset;
     }

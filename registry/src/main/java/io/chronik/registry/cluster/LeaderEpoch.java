@@ -2,6 +2,7 @@ package io.chronik.registry.cluster;
 
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.registry.cluster.PeerMessage.Read;
 import io.chronik.registry.cluster.PeerMessage.Standing;
 import io.chronik.registry.state.LogRecord;
@@ -77,7 +78,7 @@ final class LeaderEpoch {
         }
         try (LogSlice slice = view.log().read(fromOffset, view.highWatermark(), CHUNK_BYTES, true)) {
             return MemoryRecords.readableRecords(slice.copy());
-        } catch (IOException | LogFailure failure) {
+        } catch (IOException | LogFailure | LogDamaged failure) {
             throw new RegistryUnavailableException(
                     RegistryUnavailableException.STORE_FAILED, "its log cannot be read: " + failure.getMessage());
         }

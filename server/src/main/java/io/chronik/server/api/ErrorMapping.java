@@ -82,6 +82,7 @@ public final class ErrorMapping {
             case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case ExecutionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case OffsetOutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
+            case LogDamaged damage when damage.isRepairable() -> Errors.KAFKA_STORAGE_ERROR;
             case LogDamaged _ -> Errors.CORRUPT_MESSAGE; // Not retriable, so that the consumer reports it.
             case LogFailure _ -> Errors.KAFKA_STORAGE_ERROR;
             case DisconnectException _ ->

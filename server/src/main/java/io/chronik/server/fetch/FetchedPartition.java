@@ -1,7 +1,6 @@
 package io.chronik.server.fetch;
 
 import io.chronik.replication.PartitionView;
-import io.chronik.server.net.response.SliceLoader;
 import io.chronik.server.net.response.SliceRecords;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -42,11 +41,6 @@ record FetchedPartition(
         return failed()
                 || data.divergingEpoch().epoch() >= 0
                 || data.preferredReadReplica() != FetchResponse.INVALID_PREFERRED_REPLICA_ID;
-    }
-
-    /// Brings the records into the page cache. Blocks.
-    void load() {
-        if (data.records() instanceof SliceRecords(var slice)) SliceLoader.load(slice, 0);
     }
 
     void release() {

@@ -79,6 +79,7 @@ final class PartitionCheck {
         // What a follower lacks may still exist on the leader, so the consumer must not reset its position.
         Errors beyondEnd = view.leading() ? Errors.OFFSET_OUT_OF_RANGE : Errors.OFFSET_NOT_AVAILABLE;
         if (target.lastFetchedEpoch() >= 0) {
+            if (view.log().isEndUncertain(target.lastFetchedEpoch())) return failed(target, Errors.KAFKA_STORAGE_ERROR);
             EpochEnd shared = view.whole().endOf(target.lastFetchedEpoch());
             if (shared.equals(EpochEnd.UNDEFINED)) return failed(target, beyondEnd);
             if (shared.epoch() != target.lastFetchedEpoch() || shared.endOffset() < target.fetchOffset()) {

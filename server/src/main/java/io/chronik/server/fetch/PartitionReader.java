@@ -122,9 +122,9 @@ final class PartitionReader {
     /// the next fetch reports the error. So does data below the local log.
     private static boolean left(FetchTarget target, LogView log, long limitOffset, int readBytes) {
         if (readBytes == 0 || target.fetchOffset() < log.startOffset()) return true;
-        try (LogSlice last = log.read(limitOffset - 1, limitOffset, 0, true)) {
+        try (LogSlice last = log.locate(limitOffset - 1, limitOffset, 0, true)) {
             if (last.baseOffset() <= target.fetchOffset()) return false;
-            try (LogSlice others = log.read(target.fetchOffset(), last.baseOffset(), readBytes, true)) {
+            try (LogSlice others = log.locate(target.fetchOffset(), last.baseOffset(), readBytes, true)) {
                 return others.sizeBytes() == readBytes;
             }
         } catch (OffsetOutOfRange | LogDamaged | LogFailure unreadable) {

@@ -32,8 +32,7 @@ record ReadAhead(LogView log, long offset, long limitOffset, int sentBytes) {
     void load() {
         try {
             int bothBytes = Math.clamp(2L * sentBytes, 0, Integer.MAX_VALUE);
-            if (!(log.tryRead(offset, limitOffset, bothBytes, false) instanceof LogSlice both)) return;
-            try (both) {
+            try (LogSlice both = log.locate(offset, limitOffset, bothBytes, false)) {
                 SliceLoader.load(both, sentBytes);
             }
         } catch (LogDamaged | LogFailure unreadable) {

@@ -69,7 +69,7 @@ final class WaitingFetch {
             if (outcome == Outcome.LOADING) untilMs = Math.max(untilMs, startMs + remoteWaitMs());
             due = outcome == Outcome.ENOUGH || context.timers.nowMs() >= untilMs || !session.isCurrent(turn);
             if (due && outcome == Outcome.LOADING && terms.neverWaits()) PartitionReader.failLoading(results);
-            if (due && onDiskReader) results.forEach(FetchedPartition::load);
+
         } catch (RuntimeException broken) {
             results.forEach(FetchedPartition::release);
             onEnd.run();

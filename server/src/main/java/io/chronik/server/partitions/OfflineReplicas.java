@@ -30,7 +30,8 @@ import org.slf4j.event.Level;
 /// A *lost* replica must not restart empty while the metadata lists it as leader or ISR member, or it could be
 /// elected and lose committed records (ADR 0034). It is reported to the controller, and stays closed until the
 /// metadata no longer relies on it. Its remaining files stay in place until then, so that a restart detects the
-/// loss again. Then they are quarantined, and the replica is copied from the leader.
+/// loss again. Then it opens with what it has, and catches up. Damage inside a log is repaired in place, and
+/// takes no replica offline.
 ///
 /// An *unreadable* replica is never replaced, because its data may be intact and the disk may recover. It leaves
 /// the ISR unless it is the last member, and opening it is retried indefinitely (ADR 0037).
@@ -53,7 +54,8 @@ final class OfflineReplicas {
         CompletableFuture<Void> open(Collection<TopicIdPartition> ids);
 
         /// Removes the replica from the registry, and tells leadership listeners that it no longer leads.
-        void forget(Partition partition);
+        /// Returns false if it was already removed.
+        boolean forget(Partition partition);
 
         CompletableFuture<Void> close(Partition partition);
     }
@@ -136,7 +138,7 @@ final class OfflineReplicas {
         }
     }
 
-    /// Takes offline the replicas in `open` whose directory has disappeared or in which a read has found damage.
+    /// Takes offline the replicas in `open` whose directory has disappeared.
     /// Lists the data directory.
     void findLost(Collection<Partition> open) {
         List<Partition> replicated =
@@ -148,8 +150,7 @@ final class OfflineReplicas {
             boolean gone = view.log().sizeBytes() > 0
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
-            ReplicaLoss loss = gone || view.log().damaged() ? ReplicaLoss.PARTS : ReplicaLoss.NONE;
-            if (isLost(partition.id(), loss)) takeOffline(partition, loss);
+            if (gone) takeOffline(partition, ReplicaLoss.PARTS);
         }
     }
 
@@ -163,9 +164,13 @@ final class OfflineReplicas {
         return new StoredPartition(id.topicId(), id.partition());
     }
 
-    private void takeOffline(Partition partition, ReplicaLoss loss) {
-        closing.add(partition.id());
-        registry.forget(partition);
+    /// Does nothing if the partition has no better replica.
+    void takeOffline(Partition partition, ReplicaLoss loss) {
+        if (!isLost(partition.id(), loss) || !closing.add(partition.id())) return;
+        if (!registry.forget(partition)) {
+            closing.remove(partition.id());
+            return;
+        }
         registry.enqueue(() -> registry.close(partition).thenRun(() -> {
             closing.remove(partition.id());
             add(partition.id(), loss);
@@ -204,22 +209,29 @@ final class OfflineReplicas {
         });
     }
 
-    private boolean isReliedOn(TopicIdPartition id, ReplicaLoss loss) {
+    /// No batch can have a later leader epoch than this.
+    int leaderEpoch(TopicIdPartition id) {
+        return registry.assigned(id).map(PartitionImage::leaderEpoch).orElse(Integer.MAX_VALUE);
+    }
+
+    boolean isReliedOn(TopicIdPartition id, ReplicaLoss loss) {
         return registry.assigned(id)
                 .filter(state -> state.isCandidate(nodeId) || state.leader() == nodeId)
                 .filter(state -> loss.goesOffline(nodeId, state))
                 .isPresent();
     }
 
-    /// Whether a replica must stay closed. If it need not and was lost, its remaining files are quarantined so that
-    /// it starts empty, unless the metadata has no better replica. An unreadable replica is left as it is.
+    /// Whether a replica must stay closed. If it need not and is to be copied as a whole, its files are
+    /// quarantined so that it starts empty, unless the metadata has no better replica.
     boolean staysClosed(TopicIdPartition id) {
         if (closing.contains(id)) return true;
         ReplicaLoss loss = lost.get(id);
         if (loss == null) return false;
         if (report == null || isReliedOn(id, loss)) return true;
         if (loss == ReplicaLoss.UNREADABLE) return false;
-        if (isLost(id, loss)) store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
+        if ((loss == ReplicaLoss.PARTS || !store.exists(id)) && isLost(id, loss))
+            store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
+        if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         lost.remove(id);
         return false;
     }

@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -63,6 +64,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final OfflineReplicas offline;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
     private final TrashedReplicas trashed;
+    private volatile Consumer<Partition> repairer = _ -> {};
     /// The removed replicas, until their logs are deleted, or closed for the trash. An earlier step that is still
     /// waiting must not open them, even if they are assigned here again by then.
     private final Set<StoredPartition> closing = ConcurrentHashMap.newKeySet();
@@ -292,6 +294,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                 Optional<Partition> partition = opener.open(id, topicSettings, formerTopics.contains(id.topic()));
                 if (partition.isEmpty()) continue;
                 partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
+                partition.get().repairWith(() -> repairer.accept(partition.get()));
                 partitions.put(id, partition.get());
                 offline.remove(id);
                 afterOpening(partition.get());
@@ -403,12 +406,27 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return offline.report(report);
     }
 
+    /// `listener` gets a replica, on any thread, when there is something to repair in it. It must not block.
+    public void repairWith(Consumer<Partition> listener) {
+        repairer = listener;
+    }
+
+    /// Replaces a damaged replica as a whole, unless it is the last in the ISR.
+    public void copyAgain(Partition partition) {
+        offline.takeOffline(partition, ReplicaLoss.PARTS);
+    }
+
+    /// Lets another replica lead, because the end of this one's log cannot be replicated. It keeps its files.
+    public void resign(Partition partition) {
+        offline.takeOffline(partition, ReplicaLoss.DOUBTFUL_END);
+    }
+
     /// The number of replicas that are assigned to this node but offline.
     public int offlineCount() {
         return offline.count();
     }
 
-    /// Takes offline the replicas whose directory has disappeared or in which a read has found damage, and retries
+    /// Takes offline the replicas whose directory has disappeared, and retries
     /// opening the unreadable ones. Runs on the calling background thread. Call it often: followers cannot fetch
     /// from such a leader, and would eventually leave the ISR. The last ISR member keeps serving from the files
     /// that it has open.
@@ -441,9 +459,10 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
 
         @Override
-        public void forget(Partition partition) {
-            partitions.remove(partition.id(), partition);
+        public boolean forget(Partition partition) {
+            if (!partitions.remove(partition.id(), partition)) return false;
             roles.end(partition);
+            return true;
         }
 
         @Override

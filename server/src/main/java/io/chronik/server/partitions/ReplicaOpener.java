@@ -37,6 +37,8 @@ record ReplicaOpener(
         if (replacesFormer) log.admitFormerProducers();
         ReplicaLoss loss = ReplicaLoss.of(
                 log.view(), store.writtenHighWatermark(id), topicSettings.log().durability());
+        // Without its directory, a replica has nothing to keep.
+        if (log.view().damaged() && !store.exists(id)) loss = ReplicaLoss.COMMITTED;
         if (loss != ReplicaLoss.NONE) {
             if (offline.isLost(id, loss)) {
                 log.close();
@@ -48,6 +50,7 @@ record ReplicaOpener(
                     .log("the partition's log is damaged; its intact parts are served");
             if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         }
+        if (!settleEnd(log)) return Optional.empty();
         log.countProducersIn(memory.apply(MemoryKind.PRODUCERS));
         log.countIndexesIn(memory.apply(MemoryKind.INDEXES));
         return Optional.of(new Partition(
@@ -61,5 +64,20 @@ record ReplicaOpener(
                 topicSettings.minInSync(),
                 maxLagMs,
                 store.highWatermark(log)));
+    }
+
+    /// Drops a doubtful end of the log if another replica can supply it. Returns false, with the log closed, if the
+    /// controller has to be told first.
+    private boolean settleEnd(PartitionLog log) {
+        long endOffset = ReplicaLoss.believableEndOffset(log.view(), offline.leaderEpoch(log.id()));
+        if (endOffset == log.view().endOffset() || !offline.isLost(log.id(), ReplicaLoss.DOUBTFUL_END)) return true;
+        if (offline.isReliedOn(log.id(), ReplicaLoss.DOUBTFUL_END)) {
+            log.close();
+            offline.add(log.id(), ReplicaLoss.DOUBTFUL_END);
+            return false;
+        }
+        store.forgetHighWatermark(log.id());
+        log.truncateTo(endOffset);
+        return true;
     }
 }

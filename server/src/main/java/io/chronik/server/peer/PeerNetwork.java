@@ -15,6 +15,8 @@ public interface PeerNetwork extends AutoCloseable {
         /// Registration and heartbeats, which must never queue behind anything.
         HEARTBEAT,
         REPLICA,
+        /// Asks another replica for the batches of a damaged range.
+        REPAIR,
         /// Requests to transaction coordinators.
         TRANSACTIONS,
         /// Transaction markers, where one partition with slow replicas delays all later responses.

@@ -68,10 +68,7 @@ final class ColdFetches {
         LogView log = fetch.watched.partition().view().log();
         int wanted = Math.min(maxBytes, fetch.maxBytes());
         try {
-            if (!(log.tryRead(fetch.position.fetchOffset(), log.endOffset(), wanted, true) instanceof LogSlice slice)) {
-                return 0;
-            }
-            try (slice) {
+            try (LogSlice slice = log.locate(fetch.position.fetchOffset(), log.endOffset(), wanted, true)) {
                 SliceLoader.load(slice, 0);
                 return slice.sizeBytes();
             }

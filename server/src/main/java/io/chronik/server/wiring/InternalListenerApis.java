@@ -17,6 +17,7 @@ import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.repair.RangeHandler;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -48,7 +49,10 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 new ProtocolExtensions(Map.of(
-                                PeerClusterQuery.TAG, node.resources().peers().discovery()))
+                                RangeHandler.TAG,
+                                node.replicas().repairs().handler(),
+                                PeerClusterQuery.TAG,
+                                node.resources().peers().discovery()))
                         .orElse(ofFeatures
                                 .nodeExtensions()
                                 .orElse(new DescribeClusterHandler(controller, node.addresses()))));

@@ -28,7 +28,7 @@ public record JoinedNode(
     public static JoinedNode assemble(NodeResources resources, MetadataQuorum quorum) {
         ListenerAddresses addresses = connectPeers(resources, quorum);
         NodeMembership membership = new NodeMembership(resources, quorum);
-        NodeReplicas replicas = NodeReplicas.open(resources, membership.member());
+        NodeReplicas replicas = NodeReplicas.open(resources, membership.member(), quorum.controller()::image);
         MetadataService metadata = membership.member().metadata(replicas.registry());
         JoinedNode joined = new JoinedNode(resources, quorum, addresses, membership, replicas, metadata);
         joined.addListeners();

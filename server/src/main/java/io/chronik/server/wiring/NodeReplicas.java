@@ -1,19 +1,27 @@
 package io.chronik.server.wiring;
 
+import io.chronik.metadata.ClusterImage;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.partitions.LateTransactions;
 import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.repair.Repairs;
 import io.chronik.server.replica.ReplicaFetchSettings;
 import io.chronik.server.replica.ReplicaFetchers;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.replica.ReplicationThrottles;
+import java.util.function.Supplier;
 
 /// The partition replicas of a node, and the fetchers that replicate records from other nodes.
 record NodeReplicas(
-        PartitionRegistry registry, NodeTopicSettings settings, ReplicationThrottles throttles, LateTransactions late) {
+        PartitionRegistry registry,
+        NodeTopicSettings settings,
+        ReplicationThrottles throttles,
+        LateTransactions late,
+        Repairs repairs) {
+    private static final int REPAIR_TIMEOUT_MS = 3_000;
     private static final long HIGH_WATERMARKS_MS = 5_000;
     private static final long LOST_REPLICAS_MS = 2_000;
     private static final long COMPACTION_CHECK_MS = 15_000;
@@ -23,7 +31,7 @@ record NodeReplicas(
     private static final long QUARANTINE_CHECK_MS = 3_600_000;
 
     /// Opens no replica yet; that follows the node's registration.
-    static NodeReplicas open(NodeResources resources, ClusterMember member) {
+    static NodeReplicas open(NodeResources resources, ClusterMember member, Supplier<ClusterImage> image) {
         Lifecycle lifecycle = resources.lifecycle();
         NodeConfig config = resources.config();
         ReplicationMeter meters = resources.metrics().replication();
@@ -60,8 +68,17 @@ record NodeReplicas(
                 resources.memory()::pool));
         lifecycle.onStop(resources.store().syncer());
         lifecycle.onStop(fetchers);
+        Repairs repairs = Repairs.start(new Repairs.Context(
+                config.nodeId(),
+                registry,
+                image,
+                resources.peers().network(),
+                resources.lanes().lane("repairs"),
+                resources.lanes().diskReaders(),
+                REPAIR_TIMEOUT_MS));
         int longestMs = config.settings().number("transaction.max.timeout.ms");
-        return new NodeReplicas(registry, settings, throttles, new LateTransactions(longestMs, resources.clock()));
+        return new NodeReplicas(
+                registry, settings, throttles, new LateTransactions(longestMs, resources.clock()), repairs);
     }
 
     /// Starts the periodic tasks, such as retention, compaction and ISR checks.

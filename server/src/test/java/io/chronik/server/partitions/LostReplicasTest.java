@@ -21,6 +21,7 @@ import io.chronik.server.lane.Lanes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -202,6 +203,26 @@ class LostReplicasTest {
         append(SECOND, 10);
     }
 
+    @Test
+    void aReplicaThatHasLostItsTailIsReportedAndKeepsTheRest() throws Exception {
+        // Given
+        tenRecords(List.of(SELF, 2));
+        assign(List.of(SELF, 2), List.of(SELF, 2), SELF);
+        byte[] whole = Files.readAllBytes(segment(FIRST));
+        Files.write(segment(FIRST), Arrays.copyOf(whole, whole.length / 2));
+
+        // When
+        restart(false);
+        CompletableFuture<Void> noneCounts = report();
+        await().until(() -> !reports.isEmpty());
+        leaveIsr(2, List.of(2));
+        noneCounts.get(20, TimeUnit.SECONDS);
+
+        // Then
+        await().until(() -> end(FIRST) == 5);
+        assertThat(dataDir.resolve("quarantine")).isEmptyDirectory();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aReplicaWithoutItsDirectoryIsNotOpenedAsLongAsItCounts(boolean clean) throws Exception {
@@ -235,8 +256,8 @@ class LostReplicasTest {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(SELF, 2), SELF);
-        deleteFiles(FIRST, ".log");
-        restart(true);
+        deleteFiles(FIRST, "");
+        restart(false);
         CompletableFuture<Void> noneCounts = report();
         await().until(() -> !reports.isEmpty());
 
@@ -270,7 +291,7 @@ class LostReplicasTest {
     }
 
     @Test
-    void aDamagedReplicaIsSetAside() throws Exception {
+    void aDamagedReplicaIsSetAsideOnlyIfItMustBeCopiedAsAWhole() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(2), 2);
@@ -279,10 +300,12 @@ class LostReplicasTest {
         // When
         restart(true);
         report().get(20, TimeUnit.SECONDS);
-        life.registry.settled().join();
+        long whileDamaged = end(FIRST);
+        life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
 
         // Then
-        assertThat(end(FIRST)).isZero();
+        assertThat(whileDamaged).isEqualTo(10);
+        await().until(() -> end(FIRST) == 0);
         try (Stream<Path> aside = Files.list(dataDir.resolve("quarantine"))) {
             assertThat(aside.map(path -> path.getFileName().toString()))
                     .singleElement()

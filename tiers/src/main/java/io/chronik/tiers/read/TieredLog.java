@@ -10,6 +10,7 @@ import io.chronik.log.read.ReadResult;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.format.RemoteSegment;
@@ -271,6 +272,21 @@ final class TieredLog implements LogView {
     @Override
     public List<DamagedRange> damage() {
         return local.damage();
+    }
+
+    @Override
+    public boolean awaitsRepair(DamagedRange range) {
+        return local.awaitsRepair(range);
+    }
+
+    @Override
+    public Verified verify(long fromOffset, long limitOffset, int maxBytes, HeaderReplay.Sink headers) {
+        return local.verify(fromOffset, limitOffset, maxBytes, headers);
+    }
+
+    @Override
+    public void declareDamaged(long fromOffset, long toOffset) {
+        local.declareDamaged(fromOffset, toOffset);
     }
 
     @Override

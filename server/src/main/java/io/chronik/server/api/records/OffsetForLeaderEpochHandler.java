@@ -49,6 +49,8 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler {
                 if (!view.leading()) yield result.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                 Errors stale = PartitionLookup.checkEpoch(requested.currentLeaderEpoch(), view.leaderEpoch());
                 if (stale != Errors.NONE) yield result.setErrorCode(stale.code());
+                if (view.log().isEndUncertain(requested.leaderEpoch()))
+                    yield result.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
                 try {
                     EpochEnd end = view.whole().endOf(requested.leaderEpoch());
                     yield result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());

@@ -1,0 +1,222 @@
+package io.chronik.log.repair;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
+import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.cleaner.SegmentOutput;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.read.LogState;
+import io.chronik.log.segment.BatchCursor;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.Segment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a copy of a sealed segment in which [Patch]es take the place of damaged bytes. Damage that gets no patch
+/// stays invalid in the copy, so that it cannot be taken for compaction. Nothing is written before the first patch,
+/// and neither a failure nor a crash affects the log. Used by one thread at a time; its methods block.
+public final class SegmentRepair implements AutoCloseable {
+    private static final int COPY_BYTES = 256 << 10;
+
+    private record Epochs(LeaderEpochHistory found, long fromOffset, long toOffset) {}
+
+    private final LogState log;
+    private final int index;
+    private final Segment source;
+    private final LogSettings settings;
+    private final List<DamagedRange> ranges;
+    private final List<DamagedRange> left = new ArrayList<>();
+    private final List<Epochs> epochs = new ArrayList<>();
+    private @Nullable SegmentOutput output;
+    private @Nullable BatchCursor cursor;
+    private Segment.@Nullable Metadata result;
+
+    /// The offsets below this one have been copied, patched or left damaged.
+    private long doneOffset;
+
+    private boolean skips;
+
+    public SegmentRepair(LogState log, int index, LogSettings settings) {
+        this.log = log;
+        this.index = index;
+        this.source = log.segments().get(index);
+        this.settings = settings;
+        this.ranges = log.files().damage().of(source);
+        this.doneOffset = source.baseOffset();
+    }
+
+    public Segment source() {
+        return source;
+    }
+
+    /// The segment's damage when the repair was prepared.
+    public List<DamagedRange> ranges() {
+        return ranges;
+    }
+
+    /// Reads damaged offsets again, because a disk can fail for a while. Returns the first intact part, which is
+    /// empty and at `toOffset` if there is none.
+    public Patch readAgain(long fromOffset, long toOffset) throws IOException {
+        ByteBufferOutputStream found = new ByteBufferOutputStream(BatchHeader.SIZE);
+        long from = fromOffset;
+        try (BatchCursor again = log.cursor(index)) {
+            again.retryDamaged();
+            again.seek(from);
+            while (again.nextOffset() < toOffset && found.position() < COPY_BYTES && again.nextFrom(from)) {
+                if (again.hole() == null) found.write(again.batch());
+                else if (found.position() > 0) break;
+                else from = Math.min(toOffset, again.nextOffset());
+            }
+        }
+        return Patch.of(from, toOffset, found.buffer().flip());
+    }
+
+    /// Gives up the records of damaged offsets; see [SkippedRange].
+    public void skip(long fromOffset, long toOffset) throws IOException {
+        skips = true;
+        add(new SkippedRange(log, fromOffset, toOffset).patch());
+    }
+
+    /// Patches must ascend, and lie within [#ranges()].
+    public void add(Patch patch) throws IOException {
+        List<ByteBuffer> batches = patch.split();
+        // A lost first segment may have begun below the log start offset.
+        boolean isFirst = index == 0 && !batches.isEmpty() && BatchHeader.recordCount(batches.getFirst(), 0) > 0;
+        SegmentOutput out = output(isFirst ? BatchHeader.baseOffset(batches.getFirst(), 0) : Long.MAX_VALUE);
+        copyBelow(patch.fromOffset(), out);
+        LeaderEpochHistory found = LeaderEpochHistory.EMPTY;
+        for (ByteBuffer batch : batches) {
+            long from = Math.max(BatchHeader.baseOffset(batch, 0), out.segment().nextOffset());
+            long to = Math.min(BatchHeader.lastOffset(batch, 0) + 1, patch.toOffset());
+            if (from >= to) continue;
+            int epoch = BatchHeader.leaderEpoch(batch, 0);
+            found = found.begin(epoch, from);
+            if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
+            else if (BatchHeader.recordCount(batch, 0) == 0
+                    || settings.compaction().enabled()) out.add(GapBatch.of(from, to, epoch));
+            else throw new IOException("the copy has other batch boundaries at offset " + from);
+        }
+        if (!found.starts().isEmpty())
+            epochs.add(new Epochs(found, found.starts().getFirst().startOffset(), patch.toOffset()));
+        doneOffset = patch.toOffset();
+    }
+
+    private SegmentOutput output(long firstOffset) throws IOException {
+        if (output == null)
+            output = new SegmentOutput(
+                    log.files(), Math.min(firstOffset, source.baseOffset()), List.of(source), settings);
+        return output;
+    }
+
+    private void copyBelow(long endOffset, SegmentOutput out) throws IOException {
+        if (cursor == null) cursor = log.cursor(index);
+        while (doneOffset < endOffset) {
+            if (cursor.nextOffset() <= doneOffset && !cursor.nextFrom(doneOffset))
+                throw new IOException("the segment ends early");
+            DamagedRange hole = cursor.hole();
+            long to = Math.min(cursor.nextOffset(), endOffset);
+            if (hole == null) out.add(cursor.batch());
+            else if (to > log.startOffset()) leave(hole, to, out);
+            doneOffset = to;
+        }
+    }
+
+    /// A range without any patch keeps its bytes, in case they can still be read or examined.
+    private void leave(DamagedRange hole, long toOffset, SegmentOutput out) throws IOException {
+        int position = out.segment().sizeBytes();
+        if (doneOffset <= hole.fromOffset()
+                && toOffset == hole.toOffset()
+                && log.files().disk().exists(source.file().path())) {
+            int end = (int) Math.min(
+                    hole.toPosition(), log.files().disk().size(source.file().path()));
+            for (int at = hole.fromPosition(), count; at < end; at += count) {
+                count = Math.min(COPY_BYTES, end - at);
+                ByteBuffer bytes = ByteBuffer.allocate(count);
+                source.file().read(at, at + count, bytes);
+                out.addDamaged(bytes.flip(), toOffset);
+            }
+        }
+        if (out.segment().sizeBytes() == position)
+            out.addDamaged(StandardCharsets.US_ASCII.encode("damaged ".repeat(8)), toOffset);
+        left.add(new DamagedRange(
+                out.segment().baseOffset(),
+                position,
+                out.segment().sizeBytes(),
+                doneOffset,
+                toOffset,
+                true,
+                hole.cause()));
+    }
+
+    /// Copies the rest, if there is anything to gain.
+    public void finish() throws IOException {
+        if (output == null && ranges.stream().allMatch(range -> range.fromOffset() < range.toOffset())) return;
+        SegmentOutput out = output(Long.MAX_VALUE);
+        long endOffset = source.nextOffset();
+        copyBelow(endOffset, out);
+        // The other replica's segments end elsewhere, so its compaction need not have kept this one's last batch.
+        if (out.segment().nextOffset() < endOffset) {
+            out.add(GapBatch.of(
+                    endOffset - 1,
+                    endOffset,
+                    corrected(log.epochs()).epochAt(endOffset - 1).orElse(-1)));
+        }
+        result = out.finish();
+    }
+
+    public boolean isFinished() {
+        return result != null;
+    }
+
+    /// Whether the patches were compacted differently, and are old enough to have lost tombstones or markers.
+    public boolean mayMixCompactions(long nowMs) {
+        Segment copy = Objects.requireNonNull(output).segment();
+        return settings.compaction().enabled()
+                && !skips
+                && copy.sizeBytes() != source.sizeBytes()
+                && nowMs - Math.min(copy.bornMs(), source.bornMs())
+                        >= settings.compaction().deleteRetentionMs()
+                && ranges.stream().allMatch(range -> range.cause() == DamagedRange.Cause.CORRUPT);
+    }
+
+    public CompactionSwap swap(long cleanEndOffset) {
+        Segment.Metadata copy = Objects.requireNonNull(result);
+        List<Long> bases =
+                Stream.of(copy.baseOffset(), source.baseOffset()).distinct().toList();
+        return new CompactionSwap(bases, List.of(copy), source.nextOffset(), cleanEndOffset);
+    }
+
+    /// The damage in the copy.
+    public List<DamagedRange> left() {
+        return List.copyOf(left);
+    }
+
+    /// `known` with the leader epochs of the patches.
+    public LeaderEpochHistory corrected(LeaderEpochHistory known) {
+        LeaderEpochHistory all = known;
+        for (Epochs patch : epochs) all = all.with(patch.found, patch.fromOffset, patch.toOffset);
+        return all;
+    }
+
+    /// Deletes the copy unless `completeRepair` has begun to swap it in.
+    @Override
+    public void close() throws IOException {
+        if (cursor != null) cursor.close();
+        if (output == null) return;
+        output.close();
+        PartitionDirectory directory = log.files().directory();
+        if (log.files().disk().exists(directory.file(CompactionSwap.FILE))) return;
+        log.files()
+                .disk()
+                .delete(CompactionSwap.cleaned(directory, output.segment().baseOffset()));
+    }
+}

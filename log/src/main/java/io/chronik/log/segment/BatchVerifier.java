@@ -1,0 +1,100 @@
+package io.chronik.log.segment;
+
+import io.chronik.log.epoch.LeaderEpochHistory;
+import java.io.IOException;
+
+/// Decides whether the bytes at a position of a segment are the batch that belongs there. The CRC covers neither
+/// the base offset nor the leader epoch, and says nothing about a block that was written to the wrong place. So a
+/// batch must also agree with its neighbours, the offset index and the leader epochs. Not thread-safe.
+final class BatchVerifier {
+    /// A longer run of consistent headers is not a misplaced block.
+    private static final int RUN_BYTES = 64 << 10;
+
+    private final BatchScanner scanner;
+    private final OffsetIndex index;
+    private final LeaderEpochHistory epochs;
+    private final long endOffset;
+
+    /// The last position that was looked up in the index, and the first entry at or after it.
+    private int entryPosition = Integer.MAX_VALUE;
+
+    private int entry;
+
+    /// The offsets [epochFrom, epochTo) belong to `epoch`, which is -1 if it is unknown.
+    private long epochFrom;
+
+    private long epochTo;
+    private int epoch;
+
+    /// The positions of the last run of headers that was found consistent.
+    private int runFrom;
+
+    private int runTo;
+
+    BatchVerifier(BatchScanner scanner, OffsetIndex index, LeaderEpochHistory epochs, long endOffset) {
+        this.scanner = scanner;
+        this.index = index;
+        this.epochs = epochs;
+        this.endOffset = endOffset;
+    }
+
+    /// Whether the batch at `position` can follow one that ends at `offset`. Known damage begins at `limit`. If so,
+    /// the scanner has its header.
+    boolean isIntact(int position, long offset, int limit) throws IOException {
+        if (!scanner.batchAt(position) || !fits(position, offset, limit) || !hasItsEpoch()) return false;
+        if (scanner.baseOffset() == offset || isIndexed(position)) return true;
+        if (position >= runFrom && position < runTo) return true;
+        return isConfirmedByRun(position, limit) && scanner.headerAt(position);
+    }
+
+    private boolean fits(int position, long offset, int limit) {
+        return scanner.baseOffset() >= offset
+                && scanner.nextOffset() <= endOffset
+                && scanner.sizeBytes() <= limit - position
+                && (!isIndexed(position) || index.lastOffsetOf(entry) + 1 == scanner.nextOffset());
+    }
+
+    private boolean isIndexed(int position) {
+        if (position < entryPosition) entry = index.entryFrom(position);
+        entryPosition = position;
+        while (entry < index.count() && index.positionOf(entry) < position) entry++;
+        return entry < index.count() && index.positionOf(entry) == position;
+    }
+
+    private boolean hasItsEpoch() {
+        long offset = scanner.nextOffset() - 1;
+        if (offset < epochFrom || offset >= epochTo) {
+            epoch = epochs.epochAt(offset).orElse(-1);
+            epochFrom = offset;
+            epochTo = epochs.nextStartAbove(offset);
+        }
+        return epoch < 0 || epoch == scanner.leaderEpoch();
+    }
+
+    /// Offsets are missing before the batch. That is believed if the headers after it ascend up to a known point.
+    private boolean isConfirmedByRun(int from, int limit) throws IOException {
+        int position = from + scanner.sizeBytes();
+        while (position < limit) {
+            long offset = scanner.nextOffset();
+            if (!scanner.headerAt(position) || !fits(position, offset, limit)) return false;
+            if (isIndexed(position) || position - from > RUN_BYTES) break;
+            position += scanner.sizeBytes();
+        }
+        runFrom = from;
+        runTo = position;
+        return true;
+    }
+
+    /// The position of the first intact batch after the invalid one at `position`, or `limit`.
+    int nextIntact(int position, long offset, int limit) throws IOException {
+        if (scanner.headerAt(position)) {
+            int behind = position + scanner.sizeBytes();
+            long next = offset + scanner.nextOffset() - scanner.baseOffset();
+            if (behind < limit && isIntact(behind, next, limit) && scanner.baseOffset() == next) return behind;
+        }
+        scanner.readAheadTo(limit);
+        int found = scanner.findBatch(position + 1, limit, offset + 1);
+        while (found >= 0 && !isIntact(found, offset, limit)) found = scanner.findBatch(found + 1, limit, offset + 1);
+        return found < 0 ? limit : found;
+    }
+}

@@ -1,0 +1,518 @@
+package io.chronik.log.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.SimulatedDisk;
+import io.chronik.log.TestLogs;
+import io.chronik.log.TestSettings;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogState;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.sync.CommitJournal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Damages one of two equal logs, and repairs it from the other.
+class SegmentRepairTest {
+    private static final int BATCHES = 60;
+    private static final long NOW_MS = 6_000;
+    private static final long MUCH_LATER_MS = 1L << 40;
+    private static final LogSettings PLAIN = TestSettings.segmentBytes(2_000);
+    private static final LogSettings COMPACTED = TestSettings.compacted(2_000);
+
+    private static final class Replica {
+        final SimulatedDisk disk = new SimulatedDisk();
+        final TestLogs logs = new TestLogs(disk, Path.of("/data"));
+        final LogSettings settings;
+        PartitionLog log;
+
+        Replica(LogSettings settings) {
+            this.settings = settings;
+            this.log = logs.open(settings);
+        }
+
+        /// Batches of one size, with two records each and four leader epochs.
+        Replica filled() throws IOException {
+            for (int i = 0; i < BATCHES; i++)
+                log.appendAsLeader(batch(i), 1 + i / 16, PartitionLog.Origin.CLIENT, NOW_MS);
+            TestLogs.sync(log);
+            return this;
+        }
+
+        void append(MemoryRecords records) {
+            assertThat(log.appendAsLeader(records, 5, PartitionLog.Origin.CLIENT, NOW_MS))
+                    .isInstanceOf(AppendResult.Appended.class);
+        }
+
+        void restart() {
+            disk.kill();
+            logs.failure.set(null);
+            log = logs.open(settings);
+        }
+
+        List<Path> files(String suffix) {
+            return disk.list(logs.directory()).stream()
+                    .filter(name -> name.endsWith(suffix))
+                    .map(logs.directory()::resolve)
+                    .toList();
+        }
+
+        void checkpoint() {
+            log.deleteOldSegments(0, NOW_MS);
+        }
+
+        void flipAt(long offset) {
+            LogState state = (LogState) log.view();
+            try (LogSlice slice = state.read(offset, Long.MAX_VALUE, 0, true)) {
+                disk.corrupt(
+                        state.segments().get(state.indexOf(offset)).file().path(), (int) slice.filePosition() + 40, 1);
+            }
+        }
+
+        void compact(long nowMs) throws IOException {
+            TestLogs.sync(log);
+            Compaction compaction =
+                    log.prepareCompaction(log.view().endOffset(), nowMs).orElseThrow();
+            compaction.run();
+            log.completeCompaction(compaction);
+        }
+
+        void scrub() {
+            for (long offset = 0; offset < log.view().endOffset(); )
+                offset = log.view()
+                        .verify(offset, Long.MAX_VALUE, 700, (_, _) -> {})
+                        .nextOffset();
+            log.healCheckpoints();
+        }
+
+        void repairFrom(Replica peer, long nowMs) throws IOException {
+            scrub();
+            for (int round = 0; round < 10 && log.view().damaged(); round++) {
+                try (SegmentRepair repair = prepare()) {
+                    for (DamagedRange range : repair.ranges()) {
+                        for (long offset = Math.max(log.view().startOffset(), range.fromOffset());
+                                offset < range.toOffset(); ) {
+                            Patch patch = Patch.read(peer.log.view(), offset, range.toOffset(), 500);
+                            repair.add(patch);
+                            offset = patch.toOffset();
+                        }
+                    }
+                    complete(repair, nowMs);
+                }
+            }
+        }
+
+        SegmentRepair prepare() {
+            return log.prepareRepair(log.view().damage().getFirst()).orElseThrow();
+        }
+
+        void complete(SegmentRepair repair, long nowMs) throws IOException {
+            repair.finish();
+            log.completeRepair(repair, nowMs);
+        }
+
+        List<String> values() throws IOException {
+            return TestLogs.readAll(log.view(), log.view().startOffset());
+        }
+
+        /// Whatever is served is what `peer` serves.
+        void assertServesOnly(Replica peer) throws IOException {
+            for (long offset = 0; offset < log.view().endOffset(); offset++) {
+                try {
+                    assertThat(Patch.read(log.view(), offset, Long.MAX_VALUE, 0))
+                            .isEqualTo(Patch.read(peer.log.view(), offset, Long.MAX_VALUE, 0));
+                } catch (LogDamaged reported) {
+                    assertThat(log.view().damaged()).isTrue();
+                }
+            }
+        }
+
+        void assertEquals(Replica peer) throws IOException {
+            assertThat(values()).isEqualTo(peer.values());
+            assertThat(log.view().epochs()).isEqualTo(peer.log.view().epochs());
+            assertThat(log.view().producers()).isEqualTo(peer.log.view().producers());
+        }
+    }
+
+    private static MemoryRecords batch(int number) {
+        return Batches.idempotent(number / 3, 0, 2 * (number % 3), "a" + (100 + number), "b" + (100 + number));
+    }
+
+    enum Fault {
+        FLIP,
+        ZEROS,
+        MISPLACED,
+        CUT,
+        MISSING;
+
+        void apply(SimulatedDisk disk, Path file) {
+            byte[] bytes = disk.content(file);
+            switch (this) {
+                case FLIP -> bytes[300] ^= 4;
+                case ZEROS -> Arrays.fill(bytes, 200, 1_100, (byte) 0);
+                case MISPLACED -> System.arraycopy(bytes, 130 + 6 * batch(0).sizeInBytes(), bytes, 130, 400);
+                case CUT -> bytes = Arrays.copyOf(bytes, 555);
+                case MISSING -> {}
+            }
+            if (this == MISSING) disk.remove(file);
+            else disk.replace(file, bytes);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void damageInAnySegmentIsNeverServedAndIsRepaired(Fault fault) throws IOException {
+        Replica peer = new Replica(TestSettings.segmentBytes(1_300)).filled();
+        for (int variant = 0; variant < 24; variant++) {
+            // Given
+            Replica own = new Replica(variant < 12 ? PLAIN : COMPACTED).filled();
+            own.checkpoint();
+            fault.apply(own.disk, own.files(".log").get(variant % 3));
+            if (variant % 4 > 1) own.files("index").forEach(own.disk::remove);
+            if (variant % 4 > 2)
+                Stream.of(".snapshot", OffsetCheckpoints.LEADER_EPOCHS)
+                        .flatMap(name -> own.files(name).stream())
+                        .forEach(own.disk::remove);
+            if (variant % 4 > 0) own.restart();
+
+            // When
+            own.assertServesOnly(peer);
+            own.repairFrom(peer, NOW_MS);
+
+            // Then
+            own.assertEquals(peer);
+            own.restart();
+            own.assertEquals(peer);
+        }
+    }
+
+    @Test
+    void everyFlippedHeaderBitIsFoundByALaterReadEvenNextToAGap() throws IOException {
+        Replica peer = withGaps();
+        for (int bit = 0; bit < 8 * BatchHeader.ATTRIBUTES_AT; bit++) {
+            // Given
+            Replica own = withGaps();
+            own.values();
+
+            // When
+            own.disk.corrupt(own.logs.segment(0), (1 + bit % 2) * batch(0).sizeInBytes() + bit / 8, 1 << bit % 8);
+
+            // Then
+            assertThatThrownBy(own::values, "bit " + bit).isInstanceOf(LogDamaged.class);
+            own.assertServesOnly(peer);
+        }
+    }
+
+    private static Replica withGaps() throws IOException {
+        Replica replica = new Replica(PLAIN);
+        for (int offset : new int[] {0, 2, 16, 32, 34}) {
+            MemoryRecords records = batch(offset);
+            BatchHeader.assign(records.buffer(), offset, 1);
+            replica.log.appendAsFollower(records, NOW_MS);
+        }
+        TestLogs.sync(replica.log);
+        return replica;
+    }
+
+    @Test
+    void gapsThatAFollowerCopiedAreNoDamage() throws IOException {
+        Replica own = withGaps();
+        own.restart();
+        own.assertEquals(withGaps());
+    }
+
+    @Test
+    void aCompactedLogEndsAtWritesThatAPowerCutLost() throws IOException {
+        // Given
+        Replica own = new Replica(COMPACTED).filled();
+        own.files("checkpoint").forEach(own.disk::remove);
+        own.disk.replace(
+                own.logs.segment(0), Arrays.copyOf(own.disk.content(own.logs.segment(0)), 5 * batch(0).sizeInBytes()));
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().endOffset()).isEqualTo(10);
+    }
+
+    @Test
+    void theLogStartNeverRisesBecauseAFileIsGone() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.files("checkpoint").forEach(own.disk::remove);
+        own.disk.remove(own.logs.segment(0));
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().startOffset()).isZero();
+        assertThat(own.log.view().damagedFromOffset()).isZero();
+        assertThat(own.log.view().endOffset()).isEqualTo(2 * BATCHES);
+    }
+
+    @Test
+    void anOlderCopyOfAnyCheckpointChangesNothing() throws IOException {
+        for (String name : List.of(
+                OffsetCheckpoints.START_OFFSET,
+                OffsetCheckpoints.LEADER_EPOCHS,
+                LogCheckpoint.FILE,
+                ProducerSnapshot.FILE)) {
+            // Given
+            Replica own = new Replica(PLAIN).filled();
+            own.log.advanceStartOffset(2);
+            own.checkpoint();
+            Path file = own.logs.directory().resolve(name);
+            byte[] older = own.disk.content(file);
+            own.append(batch(BATCHES));
+            TestLogs.sync(own.log);
+            own.log.advanceStartOffset(50);
+            own.log.deleteOldSegments(50, NOW_MS);
+            List<String> values = own.values();
+
+            // When
+            own.disk.replace(file, older);
+            own.restart();
+
+            // Then
+            assertThat(own.values()).as(name).isEqualTo(values);
+            assertThat(own.log.view().lastEpoch()).as(name).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void aScrubRewritesEveryOtherFile() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.log.advanceStartOffset(2);
+        own.checkpoint();
+        for (Path file : own.files("")) {
+            if (file.toString().endsWith(".log")) continue;
+            byte[] before = own.disk.content(file);
+            own.disk.corrupt(file, before.length / 2, 1);
+
+            // When
+            own.scrub();
+
+            // Then
+            assertThat(own.disk.content(file)).as("%s", file).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aPowerCutAtAnyStepOfARepairLosesNothing() throws IOException {
+        Replica peer = new Replica(PLAIN).filled();
+        for (int step = 0; ; step++) {
+            // Given
+            Replica own = new Replica(PLAIN).filled();
+            own.flipAt(106);
+            own.restart();
+            own.checkpoint();
+            AtomicInteger left = new AtomicInteger(step);
+            own.disk.faults((operation, _) -> {
+                if (operation != SimulatedDisk.Operation.READ && left.getAndDecrement() <= 0)
+                    throw new IOException("no power");
+            });
+
+            // When
+            Throwable failure = catchThrowable(() -> own.repairFrom(peer, NOW_MS));
+            own.disk.faults(SimulatedDisk.Faults.NONE);
+            own.disk.powerCut(new Random(step));
+            own.restart();
+            own.repairFrom(peer, NOW_MS);
+
+            // Then
+            own.assertEquals(peer);
+            if (left.get() < 0) continue;
+            assertThat(failure).isNull();
+            return;
+        }
+    }
+
+    @Test
+    void aLeaderWaitsForBatchesThatItHasNeverSeenUnlessNoneHasThem() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.flipAt(106);
+        own.restart();
+
+        // When
+        own.log.repairWith(() -> {});
+
+        // Then
+        assertThatThrownBy(() -> own.append(batch(53))).isInstanceOf(LogFailure.class);
+        assertThatThrownBy(() -> own.log.view().aborted(0, 2)).isInstanceOf(LogDamaged.class);
+        own.log.onNoIntactCopy(own.log.view().damage());
+        own.append(batch(BATCHES));
+    }
+
+    @Test
+    void aDiskThatReadsAgainNeedsNoOtherCopy() throws IOException {
+        // Given
+        Replica own = new Replica(LogSettings.defaults()).filled();
+        own.disk.faults((_, _) -> {
+            throw new IOException("Input/output error");
+        });
+        Throwable failure = catchThrowable(own::values);
+        own.disk.faults(SimulatedDisk.Faults.NONE);
+
+        // When
+        try (SegmentRepair repair = own.prepare()) {
+            repair.add(repair.readAgain(0, 2 * BATCHES));
+            own.complete(repair, NOW_MS);
+        }
+
+        // Then
+        assertThat(failure).isInstanceOf(LogDamaged.class);
+        own.assertEquals(new Replica(PLAIN).filled());
+    }
+
+    @Test
+    void aTruncationKeepsTheDamagedOffsetsBelowIt() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        Replica peer = new Replica(PLAIN).filled();
+        own.checkpoint();
+        own.disk.remove(own.files(".log").get(1));
+        own.restart();
+
+        // When
+        for (Replica each : List.of(own, peer)) each.log.truncateTo(70);
+        own.repairFrom(peer, NOW_MS);
+
+        // Then
+        own.assertEquals(peer);
+    }
+
+    @Test
+    void aPeerThatHasDroppedATombstoneDoesNotBringItsKeyBack() throws IOException {
+        // Given
+        Replica own = new Replica(COMPACTED);
+        Replica peer = new Replica(COMPACTED);
+        for (Replica each : List.of(own, peer)) {
+            SimpleRecord deleted = Batches.record(1, "key", "deleted");
+            each.append(MemoryRecords.withRecords(Compression.NONE, deleted));
+            each.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, deleted.key(), null)));
+            for (int i = 0; i < 90; i++) {
+                each.append(Batches.of(1, "other"));
+                if (each == peer && i % 45 == 44) peer.compact(i * MUCH_LATER_MS);
+            }
+        }
+        own.flipAt(1);
+
+        // When
+        own.repairFrom(peer, MUCH_LATER_MS);
+
+        // Then
+        own.restart();
+        assertThat(own.values()).isNotEmpty().allMatch(value -> value.endsWith("other"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,false", "false,false", "true,true", "false,true"})
+    void aSkippedMarkerStillEndsItsTransaction(boolean aborts, boolean unseen) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        own.log.admitTransaction(7, (short) 0, true, 0);
+        own.append(Batches.transactional(7, 0, 0, Batches.record(1, "k", "v")));
+        own.log.appendMarker(new EndMarker(7, (short) 1, 0, aborts), 2, 5, NOW_MS);
+        own.append(Batches.of(1, "later"));
+        TestLogs.sync(own.log);
+        own.flipAt(1);
+        if (unseen) own.restart();
+        own.scrub();
+
+        // When
+        try (SegmentRepair repair = own.prepare()) {
+            repair.skip(1, 2);
+            own.complete(repair, NOW_MS);
+        }
+        own.files(".snapshot").forEach(own.disk::remove);
+        own.restart();
+
+        // Then
+        assertThat(own.log.lastStableOffset(3).offset()).isEqualTo(3);
+        assertThat(own.log.view().aborted(0, 3)).hasSize(aborts || unseen ? 1 : 0);
+        assertThat(own.values()).endsWith("2=later");
+    }
+
+    @Test
+    void outvotedBatchesAreReplaced() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        Replica peer = new Replica(PLAIN).filled();
+        own.append(Batches.of(1, "wrong"));
+        peer.append(Batches.of(1, "right"));
+
+        // When
+        own.log.view().declareDamaged(31, 2 * BATCHES + 1);
+        own.repairFrom(peer, NOW_MS);
+
+        // Then
+        own.assertEquals(peer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGapInTheJournalIsDamageAndNoTornTail(boolean logGoesOn) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        own.logs.with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
+        own.restart();
+        PartitionLog other = own.logs.open(new TopicIdPartition(TestLogs.ID.topicId(), 4, "orders"), PLAIN);
+        for (PartitionLog log : List.of(own.log, other)) {
+            log.appendAsLeader(batch(0), 5, PartitionLog.Origin.CLIENT, NOW_MS);
+            TestLogs.sync(log);
+        }
+        byte[] synced = own.disk.content(own.logs.segment(0));
+        own.logs.journal().isReady();
+        for (PartitionLog log : List.of(own.log, logGoesOn ? own.log : other)) {
+            log.appendAsLeader(Batches.of(1, "journaled"), 5, PartitionLog.Origin.CLIENT, NOW_MS);
+            own.logs.journal().sync(List.of(log.syncTask()));
+        }
+        Path journal = Path.of("/data", CommitJournal.FILE);
+        own.disk.corrupt(
+                journal, new String(own.disk.content(journal), StandardCharsets.ISO_8859_1).indexOf("journaled"), 1);
+        own.disk.replace(own.logs.segment(0), synced);
+
+        // When
+        own.disk.kill();
+        own.logs.begin(); // This start ends before it opens the log.
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damagedFromOffset()).isEqualTo(2);
+        assertThat(own.log.view().endOffset()).isEqualTo(logGoesOn ? 4 : 3);
+    }
+}

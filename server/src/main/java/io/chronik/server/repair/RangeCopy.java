@@ -1,0 +1,45 @@
+package io.chronik.server.repair;
+
+import io.chronik.log.batch.FetchedBatches;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/// A replica's response to a [RangeRequest].
+///
+///     startOffset int64 | highWatermark int64 | intactOffset int64 | proofEpoch int32 | batches
+///
+/// @param intactOffset the first offset, from the requested one on, that the replica may have; [#NOWHERE] if its
+///     log ends before
+/// @param proofEpoch -1 if it is not certain
+record RangeCopy(long startOffset, long highWatermark, long intactOffset, int proofEpoch, ByteBuffer batches) {
+    static final long NOWHERE = Long.MAX_VALUE;
+    private static final int HEADER_BYTES = 28;
+
+    DescribeClusterResponseData encode() {
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + batches.remaining());
+        out.putLong(startOffset)
+                .putLong(highWatermark)
+                .putLong(intactOffset)
+                .putInt(proofEpoch)
+                .put(batches.duplicate());
+        DescribeClusterResponseData response = new DescribeClusterResponseData();
+        response.unknownTaggedFields().add(new RawTaggedField(RangeHandler.TAG, out.array()));
+        return response;
+    }
+
+    /// Empty if the node runs a release that does not know the request. Throws if it could not respond.
+    static Optional<RangeCopy> decode(DescribeClusterResponseData response) {
+        Errors.forCode(response.errorCode()).maybeThrow();
+        return RangeHandler.fieldOf(response).map(RangeCopy::decode);
+    }
+
+    private static RangeCopy decode(ByteBuffer in) {
+        RangeCopy copy = new RangeCopy(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.slice());
+        Optional<String> problem = FetchedBatches.findProblem(copy.batches, 0, -1);
+        if (problem.isPresent()) throw Errors.CORRUPT_MESSAGE.exception(problem.get());
+        return copy;
+    }
+}

@@ -1,0 +1,199 @@
+package io.chronik.server.repair;
+
+import io.chronik.log.read.NotLoaded;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.repair.Patch;
+import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.RemotePart;
+import io.chronik.server.peer.PeerNetwork;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+
+/// Looks for an intact copy of the first offsets of [fromOffset, toOffset): on the other replicas, in the object
+/// store, and last on this disk again. Used once; its steps run one after the other on the disk readers.
+final class RangeSearch {
+    /// A read needs a manifest, its pages, an index and a block.
+    private static final int MAX_DOWNLOADS = 8;
+
+    sealed interface Result {}
+
+    record Found(Patch patch, boolean transferred) implements Result {}
+
+    /// No source that has responded has anything below `nextOffset`.
+    record Missing(long nextOffset, Reason reason) implements Result {}
+
+    /// A later reason takes precedence.
+    enum Reason {
+        NO_COPY,
+        /// A source has not responded, or its batches are not proven to be the same yet.
+        UNDECIDED,
+        /// A replica that can lead lacks these records or may have others, and they are not committed here.
+        UNCOMMITTED,
+        /// A replica in the ISR runs a release that can only be copied as a whole.
+        OLD_RELEASE,
+        /// The log starts here, and all other replicas start later.
+        DELETED
+    }
+
+    private final Repairs.Context context;
+    private final Partition partition;
+    private final PartitionImage state;
+    private final SegmentRepair repair;
+    private final long fromOffset;
+    private final long toOffset;
+    private final PartitionView view;
+    private final Sameness sameness;
+    private final Set<Integer> silent;
+    private int downloads;
+    private long nextOffset;
+    private long lowestStartOffset = Long.MAX_VALUE;
+    private Reason reason = Reason.NO_COPY;
+
+    /// The nodes in `silent` are not asked, and those that do not respond are added.
+    RangeSearch(
+            Repairs.Context context,
+            Partition partition,
+            SegmentRepair repair,
+            long fromOffset,
+            long toOffset,
+            Set<Integer> silent) {
+        this.context = context;
+        this.partition = partition;
+        this.repair = repair;
+        this.fromOffset = fromOffset;
+        this.toOffset = toOffset;
+        this.silent = silent;
+        this.state = context.stateOf(partition.id());
+        this.view = partition.view();
+        this.nextOffset = toOffset;
+        this.sameness = new Sameness(view.log(), toOffset, view.highWatermark(), state.uncleanEpoch());
+    }
+
+    CompletableFuture<Result> run() {
+        return askNext(state.replicas().stream()
+                .filter(node -> node != context.nodeId())
+                .sorted(Comparator.comparing(node -> !state.isr().contains(node)))
+                .iterator());
+    }
+
+    private CompletableFuture<Result> askNext(Iterator<Integer> nodes) {
+        if (!nodes.hasNext()) return afterReplicas();
+        int node = nodes.next();
+        return ask(node)
+                .handleAsync(
+                        (copy, failure) -> failure == null ? onResponse(node, copy) : onSilence(node),
+                        context.diskReaders())
+                .thenCompose(patch -> patch.isEmpty() ? askNext(nodes) : found(patch.get(), true));
+    }
+
+    private CompletableFuture<Optional<RangeCopy>> ask(int node) {
+        if (silent.contains(node)) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
+        var request = new RangeRequest(
+                partition.id().topicId(), partition.id().partition(), fromOffset, toOffset, sameness.proofOffset());
+        return context.peers()
+                .to(node, PeerNetwork.Purpose.REPAIR)
+                .send(new DescribeClusterRequest.Builder(request.encode()), context.timeoutMs())
+                .thenApply(response -> {
+                    response.release().run();
+                    return RangeCopy.decode(
+                            (DescribeClusterResponseData) response.body().data());
+                })
+                .toCompletableFuture();
+    }
+
+    private Optional<Patch> onSilence(int node) {
+        silent.add(node);
+        lowestStartOffset = 0;
+        return missed(Reason.UNDECIDED);
+    }
+
+    private Optional<Patch> onResponse(int node, Optional<RangeCopy> response) {
+        lowestStartOffset =
+                Math.min(lowestStartOffset, response.map(RangeCopy::startOffset).orElse(0L));
+        if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
+        RangeCopy copy = response.get();
+        Patch patch = Patch.of(fromOffset, toOffset, sameness.proven(copy));
+        if (!patch.isEmpty()) return Optional.of(patch);
+        boolean unproven = copy.intactOffset() <= fromOffset;
+        if (!unproven) nextOffset = Math.min(nextOffset, copy.intactOffset());
+        boolean lacks = unproven || copy.intactOffset() == RangeCopy.NOWHERE;
+        if (lacks && state.isCandidate(node) && fromOffset >= view.highWatermark()) return missed(Reason.UNCOMMITTED);
+        return missed(unproven ? Reason.UNDECIDED : Reason.NO_COPY);
+    }
+
+    private Optional<Patch> missed(Reason why) {
+        if (why.compareTo(reason) > 0) reason = why;
+        return Optional.empty();
+    }
+
+    private CompletableFuture<Result> afterReplicas() {
+        long deletedOffset = Math.min(Math.min(lowestStartOffset, toOffset), view.highWatermark());
+        if (state.replicas().size() > 1 && fromOffset == view.log().startOffset() && deletedOffset > fromOffset) {
+            return CompletableFuture.completedFuture(new Missing(deletedOffset, Reason.DELETED));
+        }
+        return download(true);
+    }
+
+    private CompletableFuture<Result> download(boolean mayWait) {
+        RemotePart remote = view.remote();
+        if (!remote.isServed() || fromOffset >= remote.endOffset()) return readAgain();
+        try {
+            long end = Math.min(toOffset, remote.endOffset());
+            Patch patch = Patch.read(view.remoteBelow(end), fromOffset, end, RangeHandler.MAX_BYTES);
+            // Above its high watermark, this log may have diverged from the copy.
+            RangeCopy copy = new RangeCopy(remote.startOffset(), remote.endOffset(), fromOffset, -1, patch.batches());
+            patch = Patch.of(fromOffset, end, sameness.proven(copy));
+            if (!patch.isEmpty()) return found(patch, true);
+        } catch (NotLoaded loading) {
+            if (mayWait)
+                return context.withinTimeout(loading.ready())
+                        .thenComposeAsync(
+                                ready -> download(ready && ++downloads < MAX_DOWNLOADS), context.diskReaders());
+        } catch (LogDamaged alsoThere) {
+            return readAgain();
+        } catch (IOException | OffsetOutOfRange retried) {
+            // The next round sees a newer copy.
+        }
+        var _ = missed(Reason.UNDECIDED);
+        return readAgain();
+    }
+
+    private CompletableFuture<Result> readAgain() {
+        DamagedRange.Cause cause = repair.ranges().stream()
+                .filter(range -> range.contains(fromOffset))
+                .findFirst()
+                .orElseThrow()
+                .cause();
+        boolean mayUseOwn = switch (cause) {
+            case CORRUPT -> true;
+            case MISMATCHED -> reason == Reason.NO_COPY;
+            case OUTVOTED -> false;
+        };
+        try {
+            if (mayUseOwn) {
+                Patch own = repair.readAgain(fromOffset, nextOffset);
+                if (!own.isEmpty() && own.fromOffset() == fromOffset) return found(own, false);
+                if (!own.isEmpty()) nextOffset = own.fromOffset();
+            }
+            return CompletableFuture.completedFuture(new Missing(nextOffset, reason));
+        } catch (IOException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    private static CompletableFuture<Result> found(Patch patch, boolean transferred) {
+        return CompletableFuture.completedFuture(new Found(patch, transferred));
+    }
+}
