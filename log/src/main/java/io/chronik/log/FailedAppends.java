@@ -61,6 +61,7 @@ final class FailedAppends {
                 .addKeyValue("cause", cause.getMessage())
                 .log("append failed");
         failing = true;
+        context.services().space().onAppendFailed();
         return failure;
     }
 

@@ -96,6 +96,7 @@ public final class FileLogStore implements LogStore {
                 disk, dataDir, options, threads.background("log-journal"), sessionIds, failure, listener::onSyncFailed);
         boolean foundDurable = cleanShutdown.wasFound() || recoverFiles(journal);
         DiskSpace space = DiskSpace.of(disk, dataDir);
+        space.watchFailedAppends(listener::onAppendFailed);
         Tails tails = new Tails(
                 disk,
                 dataDir,

@@ -183,7 +183,7 @@ public final class SimulatedLogs {
         try {
             highWatermarks.forget(id.topicId(), id.partition());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw LogFailure.of("removing the high watermark of " + id, e);
         }
     }
 
@@ -222,7 +222,7 @@ public final class SimulatedLogs {
             if (!disk.exists(from)) return;
             disk.rename(from, dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + name));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw LogFailure.of("quarantine of " + name, e);
         }
     }
 

@@ -28,8 +28,8 @@ public record NodeImage(
         /// Not known to be alive. It leads nothing and joins no ISR.
         FENCED,
         ACTIVE,
-        /// In controlled shutdown. It serves its partitions until their leadership has moved, and gets no new
-        /// ones.
+        /// In controlled shutdown, or handed over because it cannot do its work. It serves its partitions
+        /// until their leadership has moved, and gets no new ones.
         SHUTTING_DOWN
     }
 

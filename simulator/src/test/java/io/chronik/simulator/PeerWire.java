@@ -7,6 +7,7 @@ import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.simulator.oracle.CommittedDecisions;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +166,7 @@ final class PeerWire {
                     to,
                     body,
                     response);
+            CommittedDecisions.check(body, response, cluster.image());
             if (response instanceof FetchResponse fetch) {
                 for (var topic : fetch.data().responses())
                     topic.partitions().forEach(partition -> partition.setRecords(SentRecords.of(partition.records())));

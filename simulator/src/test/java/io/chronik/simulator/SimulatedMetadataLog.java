@@ -153,6 +153,7 @@ public final class SimulatedMetadataLog implements MetadataLog {
         boolean late =
                 !cluster.network().isCalm() && chance.percent(cluster.faults().lateMetadataPercent());
         process.afterMs(late ? chance.between(20, 500) : 0, () -> {
+            if (node.diskSpeed().isStalled()) return; // It can store neither an entry nor an epoch.
             boolean news = epoch > leader.epoch() || (epoch == leader.epoch() && !leader.known() && from != NOBODY);
             // Whom it concerns learns that from the quorum alone.
             if (news && from != node.id()) change(new Leader(from, epoch), true);
@@ -206,6 +207,16 @@ public final class SimulatedMetadataLog implements MetadataLog {
     @Override
     public Leader leader() {
         return leader;
+    }
+
+    @Override
+    public Position position() {
+        return cluster.quorum().positionOf(node);
+    }
+
+    @Override
+    public void resign(int epoch) {
+        cluster.quorum().resign(this, epoch);
     }
 
     @Override

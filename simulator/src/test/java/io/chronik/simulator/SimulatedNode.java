@@ -19,8 +19,11 @@ import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.internal.InternalControllerHandlers;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
+import io.chronik.server.handover.Fitness;
+import io.chronik.server.lease.LeaseGate;
 import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
@@ -36,6 +39,7 @@ import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.trash.RestoredTransactions;
 import io.chronik.server.trash.TrashChange;
 import io.chronik.server.wiring.ClusterMember;
+import io.chronik.simulator.environment.DiskSpeed;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualSyncer;
@@ -64,7 +68,7 @@ public final class SimulatedNode {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final LogStoreOptions LOG_DEFAULTS = LogStoreOptions.defaults();
     private static final int HEARTBEAT_MS = 60;
-    private static final int SESSION_MS = 300;
+    public static final int SESSION_MS = 300;
     private static final int FAREWELL_MS = 300;
     private static final long MAX_LAG_MS = 150;
 
@@ -72,6 +76,9 @@ public final class SimulatedNode {
     private final Cluster cluster;
     private final SeededRandom chance;
     private SimulatedDisk disk = new SimulatedDisk();
+    private final DiskSpeed diskSpeed = new DiskSpeed();
+    private long maxLagMs = MAX_LAG_MS;
+    private boolean diskFull;
     private Uuid directoryId;
     private @Nullable RunningNode running;
     private int incarnation;
@@ -100,6 +107,21 @@ public final class SimulatedNode {
 
     public SimulatedDisk disk() {
         return disk;
+    }
+
+    public DiskSpeed diskSpeed() {
+        return diskSpeed;
+    }
+
+    /// A full disk has room again when the process stops.
+    public void fillDisk(boolean full) {
+        diskFull = full;
+        disk.capacity(full ? 0 : Long.MAX_VALUE);
+    }
+
+    /// Before it starts: followers may lag for five session timeouts, as by default on a real node.
+    void useDefaultLag() {
+        maxLagMs = 5L * SESSION_MS;
     }
 
     public boolean isUp() {
@@ -220,6 +242,7 @@ public final class SimulatedNode {
     private void end() {
         RunningNode last = running;
         running = null;
+        if (diskFull) fillDisk(false);
         if (last != null) last.process.end();
     }
 
@@ -235,6 +258,7 @@ public final class SimulatedNode {
         private final Map<ApiKeys, ApiHandler> handlers;
         private final SimulatedPeers peers;
         private final ClusterMember member;
+        private final Fitness fitness;
         private final ControllerSession session;
         private final IsrProposals isrProposals;
         private final PartitionRegistry registry;
@@ -256,11 +280,8 @@ public final class SimulatedNode {
             SimulatedLogs logs =
                     SimulatedLogs.open(disk, DATA, options(), new LogBackground(), chance.random()::nextLong);
             if (id % 2 == 1) logs.useNewestFormats();
-            this.store = new SimulatedStore(
-                    logs,
-                    new VirtualSyncer(process, chance, logs, cluster.faults()),
-                    directoryId,
-                    cluster.oracle()::onOpened);
+            VirtualSyncer syncer = new VirtualSyncer(process, chance, logs, cluster.faults());
+            this.store = new SimulatedStore(logs, syncer, directoryId, cluster.oracle()::onOpened);
             this.image = new AppliedImage(process.quietLane()::execute);
             this.metadata = new SimulatedMetadataLog(cluster, SimulatedNode.this, process, chance, image);
             this.controller = new ControllerService(
@@ -277,6 +298,12 @@ public final class SimulatedNode {
                     cluster, id, process, chance, load.loadAware().on(process.exactLane()));
             this.member = member(Math.max(-1, cluster.quorum().lastIndexAfter(storedEntries)));
             this.session = member.session();
+            this.fitness = new Fitness(
+                    image,
+                    metadata,
+                    session,
+                    new Fitness.Environment(
+                            process.exactLane(), load.loadAware(), peers, syncer.on(diskSpeed, () -> diskFull)));
             this.isrProposals = member.isrProposals(ReplicationMeter.NONE);
             this.registry = new PartitionRegistry(
                     id,
@@ -286,7 +313,7 @@ public final class SimulatedNode {
                     () -> cluster.time().nowMs(),
                     cluster.topics(),
                     this,
-                    MAX_LAG_MS,
+                    maxLagMs,
                     MemoryPool::unlimited);
             this.clientApis = cluster.topics().hasCoordinators()
                             || !cluster.extraApis().equals(ClientApis.Extra.NONE)
@@ -307,6 +334,8 @@ public final class SimulatedNode {
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER,
                     (_, other) -> new ProtocolExtensions(Map.of(RangeHandler.TAG, repairs.handler())).orElse(other));
+            handlers.computeIfPresent(
+                    ApiKeys.DESCRIBE_CLUSTER, (_, other) -> fitness.extensions().orElse(other));
             registry.addLeadershipListener(new RestoredTransactions(
                     image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
         }
@@ -397,6 +426,18 @@ public final class SimulatedNode {
             return repairs;
         }
 
+        public LeaseGate gate() {
+            return fitness.gate();
+        }
+
+        public boolean isServing() {
+            return session.isServing() && !leaving;
+        }
+
+        public PartitionLookup lookup() {
+            return new PartitionLookup(image::current, registry::find);
+        }
+
         public ClientApis clientApis() {
             return clientApis;
         }
@@ -435,7 +476,10 @@ public final class SimulatedNode {
             load.start();
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
-            var _ = member.register(registry);
+            var _ = member.register(registry).thenRun(() -> {
+                // Pings and leases double the cost of a seed.
+                if (cluster.badMachine().exists()) fitness.start(registry);
+            });
             process.every(40, registry.maintenance()::checkIsrs);
             process.every(150, registry.maintenance()::writeHighWatermarks);
             process.every(200, registry.maintenance()::deleteOldSegments);
@@ -467,7 +511,9 @@ public final class SimulatedNode {
             process.afterMs(FAREWELL_MS, () -> late.complete(null));
             var _ = CompletableFuture.anyOf(session.shutDown(), late)
                     .thenRun(session::stop)
+                    .thenRun(fitness.check()::stop)
                     .thenRun(clientApis::close)
+                    .thenRun(() -> fillDisk(false))
                     .thenCompose(_ -> registry.closeAll())
                     .thenRun(() -> process.afterUs(0, () -> {
                         cluster.afterEvent(SimulatedNode.this);

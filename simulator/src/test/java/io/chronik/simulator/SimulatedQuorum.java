@@ -5,15 +5,19 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.ImageDigest;
+import io.chronik.server.quorum.MetadataLog;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces Raft with a model that is correct by construction: one log of commands, one leader per epoch, and
@@ -53,6 +57,8 @@ public final class SimulatedQuorum {
     private final List<ClusterImage> images = new ArrayList<>();
     private final Map<Integer, String> digests = new HashMap<>();
     private final Deque<Proposal> pending = new ArrayDeque<>();
+    /// By directory: the last index that it has stored as part of a majority.
+    private final Map<Uuid, Long> acknowledged = new HashMap<>();
     private @Nullable SimulatedMetadataLog leader;
     private int epoch;
     private List<Integer> voterIds = List.of(1, 2, 3);
@@ -132,7 +138,32 @@ public final class SimulatedQuorum {
         for (Command command : decoded) after = after.apply(command);
         log.add(new Entries(ofEpoch, lastIndex, decoded));
         images.add(after.at(lastIndex));
-        if (log.size() > 1) cluster.onCommitted(before, image(), commands);
+        if (log.size() == 1) return;
+        acknowledge(lastIndex);
+        cluster.onCommitted(before, image(), commands);
+    }
+
+    /// The smallest majority has the entry, preferably of the voters that the leader reaches.
+    private void acknowledge(long lastIndex) {
+        int from = leader == null ? 0 : leader.node();
+        cluster.nodes().stream()
+                .filter(node -> isVoter(node.id()))
+                .sorted(Comparator.comparing(
+                        node -> !runs(node) || !cluster.network().areConnected(from, node.id())))
+                .limit(voterIds.size() / 2 + 1)
+                .forEach(node -> acknowledged.put(node.directoryId(), lastIndex));
+    }
+
+    MetadataLog.Position positionOf(SimulatedNode node) {
+        long lastIndex =
+                Math.max(lastIndexAfter(node.storedEntries()), acknowledged.getOrDefault(node.directoryId(), -1L));
+        // A new disk gets its vote only once it has caught up.
+        return new MetadataLog.Position(
+                node.hasLostDisk() ? image().appliedIndex() : lastIndex, Set.copyOf(voterIds), mayVote(node));
+    }
+
+    void resign(SimulatedMetadataLog by, int ofEpoch) {
+        if (by == leader && ofEpoch == epoch) elect(by.node());
     }
 
     // ---- Proposals ----
@@ -195,7 +226,11 @@ public final class SimulatedQuorum {
 
     /// Whether the leader's process runs and a majority answers it.
     private boolean leads() {
-        return leader != null && leader.process().runs() && reachesMajority(leader.node());
+        return leader != null
+                && leader.process().runs()
+                && (pending.isEmpty()
+                        || !cluster.node(leader.node()).diskSpeed().isStalled())
+                && reachesMajority(leader.node());
     }
 
     private boolean reachesMajority(int node) {
@@ -237,8 +272,16 @@ public final class SimulatedQuorum {
     /// Another leader, or the same in another epoch, when there is a majority. Of what was proposed some is in the new
     /// one's log, and is committed with it.
     void elect() {
+        elect(SimulatedMetadataLog.NOBODY);
+    }
+
+    private void elect(int resigned) {
         List<SimulatedNode> candidates = cluster.nodes().stream()
-                .filter(node -> mayVote(node) && runs(node) && reachesMajority(node.id()))
+                .filter(node -> node.id() != resigned
+                        && !node.diskSpeed().isStalled()
+                        && mayVote(node)
+                        && runs(node)
+                        && reachesMajority(node.id()))
                 .toList();
         if (candidates.isEmpty()) return;
         silentSinceUs = -1;

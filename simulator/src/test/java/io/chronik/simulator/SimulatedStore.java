@@ -6,9 +6,11 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
 import io.chronik.log.sync.DiskSyncer;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -92,7 +94,11 @@ final class SimulatedStore implements LogStore {
 
     @Override
     public void writeHighWatermarks() {
-        logs.writeHighWatermarks();
+        try {
+            logs.writeHighWatermarks();
+        } catch (UncheckedIOException failure) {
+            if (!SystemError.isDiskFull(failure)) throw failure;
+        }
     }
 
     @Override

@@ -26,13 +26,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Measures how long a producer with default settings waits when a node fails. Unless stated otherwise, the limits
-/// are three times the project's targets, so that the test catches breakage even on a busy machine. The benchmark
-/// provides the real figures.
+/// Measures how long a producer with default settings waits when a node fails. The median of the
+/// rounds must keep the guarantee, without a margin.
 @Isolated
 class FailoverTest extends ClusterTestBase {
-    /// What the project promises, without a margin: the session time-out and a second.
-    private static final long SUSPENDED_LIMIT_MS = 3_000;
+    private static final long KILLED_LIMIT_MS = 1_000;
+    private static final long CONTROLLER_KILLED_LIMIT_MS = 1_500;
+    /// The session timeout, and then the same second.
+    private static final long SILENT_LIMIT_MS = 3_000;
 
     private static final int ROUNDS = Soak.length(3, 20);
 
@@ -52,7 +53,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "kill leader",
                 topic,
-                1_500,
+                KILLED_LIMIT_MS,
                 () -> leaderThatIsNotController(topic),
                 id -> cluster.node(id).kill());
     }
@@ -63,7 +64,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "kill leader and controller",
                 topic,
-                4_500,
+                CONTROLLER_KILLED_LIMIT_MS,
                 () -> leaderThatIsController(topic),
                 id -> cluster.node(id).kill());
     }
@@ -74,7 +75,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "kill follower",
                 topic,
-                1_500,
+                KILLED_LIMIT_MS,
                 () -> cluster.others(cluster.leaderOf(topic, 0)).getFirst(),
                 id -> cluster.node(id).kill());
     }
@@ -85,7 +86,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "stop leader cleanly",
                 topic,
-                1_500,
+                KILLED_LIMIT_MS,
                 () -> cluster.leaderOf(topic, 0),
                 id -> cluster.node(id).terminate());
     }
@@ -97,7 +98,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "cut leader off",
                 topic,
-                4_500,
+                SILENT_LIMIT_MS,
                 () -> cluster.leaderOf(topic, 0),
                 id -> cluster.others(id)
                         .forEach(peer -> cluster.network().cut(id, peer, ClusterNetwork.Direction.BOTH)));
@@ -110,7 +111,7 @@ class FailoverTest extends ClusterTestBase {
         measure(
                 "suspend leader",
                 topic,
-                SUSPENDED_LIMIT_MS,
+                SILENT_LIMIT_MS,
                 () -> leaderThatIsNotController(topic),
                 id -> cluster.node(id).suspend(),
                 id -> cluster.node(id).resume());

@@ -59,6 +59,10 @@ final class FaultyDisk {
         control("write 5");
     }
 
+    void becomeReadOnly() {
+        control("write 30");
+    }
+
     void halveWrites() {
         control("short 0");
     }

@@ -25,6 +25,7 @@ public final class DiskSpace {
     private final AtomicLong grantedBytes = new AtomicLong();
 
     private volatile boolean ample = true;
+    private volatile Runnable failedAppends = () -> {};
 
     private DiskSpace(Disk disk, Path directory, long keptBytes) {
         this.disk = disk;
@@ -33,7 +34,20 @@ public final class DiskSpace {
     }
 
     public static DiskSpace of(Disk disk, Path directory) throws IOException {
-        return new DiskSpace(disk, directory, Math.min(MOST_KEPT_BYTES, disk.totalBytes(directory) / KEPT_SHARE));
+        return new DiskSpace(disk, directory, reserveBytes(disk, directory));
+    }
+
+    public static long reserveBytes(Disk disk, Path directory) throws IOException {
+        return Math.min(MOST_KEPT_BYTES, disk.totalBytes(directory) / KEPT_SHARE);
+    }
+
+    /// `listener` runs for each append that the disk does not take.
+    public void watchFailedAppends(Runnable listener) {
+        failedAppends = listener;
+    }
+
+    public void onAppendFailed() {
+        failedAppends.run();
     }
 
     /// No reserve: the log may fill the disk.

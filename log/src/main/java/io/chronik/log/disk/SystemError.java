@@ -5,9 +5,11 @@ import java.util.function.IntFunction;
 /// The operating system errors that Chronik handles specially. Java exposes only an error's message, which depends
 /// on the locale and the libc, so the message is compared with what that libc returns for the errno.
 public enum SystemError {
+    NOT_PERMITTED(1, "Operation not permitted"),
     PERMISSION_DENIED(13, "Permission denied"),
     INVALID_ARGUMENT(22, "Invalid argument"),
     NO_SPACE(28, "No space left on device"),
+    READ_ONLY(30, "Read-only file system"),
     ADDRESS_IN_USE(98, "Address already in use"),
     ADDRESS_NOT_HERE(99, "Cannot assign requested address"),
     CONNECTION_REFUSED(111, "Connection refused"),

@@ -26,6 +26,11 @@ public interface DiskSyncer extends AutoCloseable {
         /// An fsync failed. Nothing in its group commit is or will be acknowledged, and the process must stop.
         void onSyncFailed(Throwable cause);
 
+        /// The disk has not taken an append. Called on the partition's lane.
+        default void onAppendFailed() {}
+
+        default void onGroupCommitBegun(long nowNs) {}
+
         /// For metrics: how many partitions and bytes a group commit had, and how long it took.
         default void onGroupCommit(int clients, long bytes, long durationNs) {}
     }

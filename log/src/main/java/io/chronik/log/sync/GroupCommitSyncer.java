@@ -111,6 +111,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private void commit(List<Client> clients) {
         try {
             long beginNs = System.nanoTime();
+            listener.onGroupCommitBegun(beginNs);
             List<SyncTask> tasks = new ArrayList<>(clients.size());
             long bytes = 0;
             for (Client client : clients) {

@@ -7,6 +7,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
@@ -27,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.errors.NotControllerException;
@@ -81,6 +83,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// When a connection to [#lastController] was last closed or refused, if one was.
     private OptionalLong controllerLostMs = OptionalLong.empty();
     private volatile NodeProbe probe = NodeProbe.NONE;
+    private volatile Supplier<Map<Integer, Impairment>> handedOver = Map::of;
     private volatile int controllerId = NO_LEADER;
 
     /// The latest epoch in which this node was the controller.
@@ -150,6 +153,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// What the nodes have last reported about their disks, if this node is the controller. Thread-safe.
     public Map<Integer, DiskReport> diskReports() {
         return Map.copyOf(disks);
+    }
+
+    /// The nodes that have handed over their partitions, if this node is the controller. Thread-safe.
+    public Map<Integer, Impairment> handedOver() {
+        return handedOver.get();
     }
 
     @Override
@@ -255,6 +263,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             leading.nodes().end();
             leading.tasks().end();
             disks.clear();
+            handedOver = Map::of;
         }
         controllerId = leaderId;
         if (leaderId == identity.nodeId()) lead(epoch, committed);
@@ -279,6 +288,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, voters, balancer, leaders);
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
+        handedOver = nodes.handOvers()::current;
         nodes.begin(lastController, timeouts.fetchTimeoutMs(), controllerLostMs, probe);
         tasks.begin();
     }
@@ -315,6 +325,13 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         @Override
         public ClusterImage committed() {
             return image.current();
+        }
+
+        @Override
+        public boolean resign() {
+            if (raft.position().voters().size() < 3) return false;
+            raft.resign(epoch);
+            return true;
         }
     }
 

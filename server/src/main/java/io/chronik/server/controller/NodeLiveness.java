@@ -88,7 +88,8 @@ public final class NodeLiveness {
             sessions.put(node, session);
         }
         session.deadlineMs = nowMs + times.sessionMs();
-        session.connection = connection;
+        // A heartbeat can arrive late on a connection that the node has given up, and is about to close.
+        if (session.closed || connection > session.connection) session.connection = connection;
         session.closed = false;
         session.index = Math.max(session.index, index);
         return session.index >= session.neededIndex;

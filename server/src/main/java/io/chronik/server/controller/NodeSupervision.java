@@ -7,6 +7,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeLifecycle.Registered;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
@@ -36,6 +37,9 @@ final class NodeSupervision {
         ClusterImage newest();
 
         ClusterImage committed();
+
+        /// Ends the term. False if the other voters are no majority.
+        boolean resign();
     }
 
     private final Lane lane;
@@ -44,6 +48,7 @@ final class NodeSupervision {
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
     private final NodeLiveness liveness;
+    private final HandOvers handOvers;
     /// For each node in controlled shutdown, the index by which its partitions have new leaders.
     private final Map<Integer, Long> shutdownIndexes = new HashMap<>();
     /// The last epoch that was logged for each node.
@@ -64,6 +69,7 @@ final class NodeSupervision {
         this.settings = settings;
         this.catalog = catalog;
         this.liveness = new NodeLiveness(times.liveness(), lane.nowMs());
+        this.handOvers = new HandOvers(self, times.liveness().sessionMs(), decisions, this::lifecycle);
     }
 
     /// `formerController` was silent for `silentMs`. If its port refuses connections, its grace period began at
@@ -89,6 +95,10 @@ final class NodeSupervision {
 
     NodeLiveness liveness() {
         return liveness;
+    }
+
+    HandOvers handOvers() {
+        return handOvers;
     }
 
     CompletableFuture<Registered> register(NodeRegistration process) {
@@ -132,8 +142,10 @@ final class NodeSupervision {
         boolean caughtUp = liveness.onHeartbeat(
                 node.id(), node.epoch(), connection, heartbeat.currentMetadataOffset(), lane.nowMs());
         Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, heartbeat, caughtUp);
-        if (change.isEmpty()) return CompletableFuture.completedFuture(response(heartbeat, caughtUp));
-        return decisions.decide(change.get()).thenApply(_ -> response(heartbeat, caughtUp));
+        CompletableFuture<Boolean> changed =
+                change.map(decisions::decide).orElseGet(() -> CompletableFuture.completedFuture(false));
+        handOvers.onHeartbeat(heartbeat, change.isPresent() && node.fenced(), lane.nowMs());
+        return changed.thenApply(_ -> response(heartbeat, caughtUp));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> change(
@@ -166,13 +178,14 @@ final class NodeSupervision {
         if (!heartbeat.wantFence()) return Optional.empty();
         logAbout(node.id())
                 .addKeyValue("node", node.id())
-                .log("node fenced: it asked to be, because its replicas are not open");
+                .log("node fenced: it asked to be, because its replicas are not open or its metadata is stale");
         return Optional.of(fence(node));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenShuttingDown(
             NodeImage node, BrokerHeartbeatRequestData heartbeat) {
-        if (!heartbeat.wantShutDown() || !mayStop(node)) return Optional.empty();
+        if (!heartbeat.wantShutDown()) return whenActive(node, heartbeat);
+        if (!mayStop(node)) return Optional.empty();
         shutdownIndexes.remove(node.id());
         logAbout(node.id()).addKeyValue("node", node.id()).log("node fenced: its controlled shutdown is complete");
         return Optional.of(fence(node));
@@ -204,8 +217,10 @@ final class NodeSupervision {
                 .node(heartbeat.brokerId())
                 .map(NodeImage::fenced)
                 .orElse(true);
-        return new BrokerHeartbeatResponseData()
-                .setIsCaughtUp(caughtUp)
+        BrokerHeartbeatResponseData response = new BrokerHeartbeatResponseData();
+        Impairment cause = handOvers.current().get(heartbeat.brokerId());
+        if (cause != null) response.unknownTaggedFields().add(ConditionField.of(cause));
+        return response.setIsCaughtUp(caughtUp)
                 .setIsFenced(fenced)
                 .setShouldShutDown(heartbeat.wantShutDown() && fenced);
     }

@@ -2,6 +2,9 @@ package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.controller.nodes.Impairment;
+import io.chronik.metadata.controller.nodes.NodeCondition;
+import io.chronik.server.controller.ConditionField;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerConnection.PeerResponse;
@@ -10,8 +13,10 @@ import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -82,10 +87,13 @@ public final class ControllerSession {
     private State state = State.REGISTERING;
     private List<RawTaggedField> attached = List.of();
     private volatile long epoch = NO_EPOCH;
+    private volatile Optional<Impairment> handedOver = Optional.empty();
+    private NodeCondition condition = NodeCondition.GOOD;
+    private boolean withdrawn;
     private boolean replicasOpen;
     private boolean leaving;
     private boolean stopped;
-    private boolean reportedServing;
+    private volatile boolean reportedServing;
     private long lastHeardMs;
     private long leavingSinceMs;
     /// Numbers the requests, so that only the response to the latest one is processed.
@@ -163,6 +171,35 @@ public final class ControllerSession {
         lane.execute(() -> attached = List.of(field));
     }
 
+    /// Sends `found` with every heartbeat from now on. A node that `withdraws` serves no clients, and asks to
+    /// be fenced.
+    public void report(NodeCondition found, boolean withdraws) {
+        lane.execute(() -> {
+            boolean news = withdraws != withdrawn
+                    || found.impairment() != condition.impairment()
+                    || !found.unreachable().equals(condition.unreachable());
+            boolean rare = beatMs() > node.heartbeatMs() && !found.equals(condition);
+            condition = found;
+            withdrawn = withdraws;
+            if (withdrawn) reportServing(false);
+            if (news || rare) sendNow();
+        });
+    }
+
+    /// Why the controller has this node hand over its partitions, if it does. Thread-safe.
+    public Optional<Impairment> handedOver() {
+        return handedOver;
+    }
+
+    /// Thread-safe.
+    public boolean isServing() {
+        return reportedServing;
+    }
+
+    public SessionSettings settings() {
+        return node;
+    }
+
     /// No more heartbeats.
     public void stop() {
         lane.execute(() -> {
@@ -218,13 +255,14 @@ public final class ControllerSession {
     }
 
     private List<RawTaggedField> takeAttached() {
-        List<RawTaggedField> taken = attached;
+        List<RawTaggedField> taken = new ArrayList<>(attached);
+        if (!condition.equals(NodeCondition.GOOD)) taken.add(ConditionField.of(condition));
         attached = List.of();
         return taken;
     }
 
     private boolean ready() {
-        return replicasOpen || leaving;
+        return (replicasOpen && !withdrawn) || leaving;
     }
 
     /// The controller has seen the connection close too, and fences this node unless it reconnects quickly.
@@ -292,10 +330,11 @@ public final class ControllerSession {
                 boolean wasServing = state == State.SERVING;
                 state = response.isFenced() ? State.FENCED : State.SERVING;
                 if (wasServing != (state == State.SERVING)) onFencing(response.isFenced());
-                reportServing(state == State.SERVING);
+                onHandedOver(ConditionField.read(response));
+                reportServing(state == State.SERVING && !withdrawn);
                 if (leaving && response.shouldShutDown()) mayShutDown.complete(null);
                 if (sentReady != ready() || sentLeaving != leaving) send();
-                else sendAfter(state == State.FENCED && replicasOpen ? FENCED_BEAT_MS : beatMs());
+                else sendAfter(state == State.FENCED && replicasOpen && !withdrawn ? FENCED_BEAT_MS : beatMs());
             }
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
                 logRejection("this node's registration is no longer valid; registering again", error);
@@ -312,9 +351,18 @@ public final class ControllerSession {
         }
     }
 
-    /// The controller never fences itself. It needs its own heartbeats only to record its metadata index.
+    /// The controller never fences itself. It needs its own heartbeats only for its index and condition.
     private long beatMs() {
-        return log.leader().nodeId() == node.nodeId() ? node.sessionTimeoutMs() : node.heartbeatMs();
+        return log.leader().nodeId() == node.nodeId() && condition.equals(NodeCondition.GOOD)
+                ? node.sessionTimeoutMs()
+                : node.heartbeatMs();
+    }
+
+    private void onHandedOver(Optional<Impairment> cause) {
+        if (cause.isPresent() && handedOver.isEmpty())
+            LOG.atWarn()
+                    .log("this node hands over its partitions: {}", cause.get().text());
+        handedOver = cause;
     }
 
     private void onFencing(boolean fenced) {

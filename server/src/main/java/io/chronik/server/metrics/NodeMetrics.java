@@ -71,6 +71,7 @@ public final class NodeMetrics {
     private final List<MetricCollector> collectors;
     private final AtomicReference<IntSupplier> timeoutFactor;
     private final AtomicReference<Supplier<List<NodeMemory.Use>>> memory;
+    private final HandOverMeters handOver;
     private final FeatureGuard guard;
 
     public NodeMetrics(MetricsSource source) {
@@ -85,6 +86,7 @@ public final class NodeMetrics {
         led = new MessagesInMeter();
         raftChannel = new RaftChannelMeters();
         collectors = new CopyOnWriteArrayList<>();
+        handOver = new HandOverMeters();
         timeoutFactor = new AtomicReference<>(() -> 1);
         memory = new AtomicReference<>(List::of);
     }
@@ -101,6 +103,7 @@ public final class NodeMetrics {
         led = shared.led;
         raftChannel = shared.raftChannel;
         collectors = shared.collectors;
+        handOver = shared.handOver;
         timeoutFactor = shared.timeoutFactor;
         memory = shared.memory;
     }
@@ -156,6 +159,10 @@ public final class NodeMetrics {
     /// Sets the source of the factor by which overload extends the session timeout.
     public void timeoutFactor(IntSupplier current) {
         timeoutFactor.set(current);
+    }
+
+    public HandOverMeters handOver() {
+        return handOver;
     }
 
     public CertificateMeter certificates() {
@@ -233,6 +240,7 @@ public final class NodeMetrics {
         storage.collect(families);
         replication.collect(families);
         sentinel.collect(families);
+        handOver.collect(families);
         families.gauge(
                         "chronik_overload_timeout_factor",
                         "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.")

@@ -31,7 +31,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
     /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies
     /// on.
     private static final Set<Purpose> DETECTING_SILENCE =
-            EnumSet.of(Purpose.RAFT, Purpose.HEARTBEAT, Purpose.REPLICA, Purpose.PROBE);
+            EnumSet.of(Purpose.RAFT, Purpose.HEARTBEAT, Purpose.LEASE, Purpose.PING, Purpose.REPLICA, Purpose.PROBE);
 
     /// These connections get the client APIs. Those know the cluster by another id after a recovery, so the peer's
     /// identity is not checked; the requests name topics by id.

@@ -14,6 +14,10 @@ public interface PeerNetwork extends AutoCloseable {
         CONTROLLER,
         /// Registration and heartbeats, which must never queue behind anything.
         HEARTBEAT,
+        /// Asks a voter whether this node's metadata is current.
+        LEASE,
+        /// Tests whether large packets get to a node and back.
+        PING,
         REPLICA,
         /// Asks another replica for the batches of a damaged range.
         REPAIR,

@@ -4,6 +4,7 @@ import io.chronik.metadata.Command;
 import io.chronik.server.config.HostPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -21,6 +22,18 @@ public interface MetadataLog {
 
     /// The last known leader. If it is this node, everything committed in earlier epochs has been applied.
     Leader leader();
+
+    /// This node's log, including the entries that are not committed.
+    ///
+    /// @param lastIndex at least the last entry that has counted towards a majority
+    /// @param votes whether this node is one of `voters`, with this data directory
+    record Position(long lastIndex, Set<Integer> voters, boolean votes) {}
+
+    /// Never blocks.
+    Position position();
+
+    /// Lets another voter lead, if this node is the leader in `epoch`.
+    void resign(int epoch);
 
     /// Appends `commands` if this node is the leader in `epoch`. Completes with the index of the last one when all
     /// are committed and applied here. If it fails with NOT_CONTROLLER, they may or may not be committed.

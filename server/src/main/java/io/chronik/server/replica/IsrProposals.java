@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
@@ -48,6 +49,7 @@ public final class IsrProposals {
     /// Bounded by the number of partitions that this node leads, since each has one proposal at a time.
     private final Queue<Pending> queue = new ArrayDeque<>();
 
+    private volatile IntPredicate handedOver = _ -> false;
     private boolean gathering;
     private boolean inFlight;
 
@@ -61,11 +63,31 @@ public final class IsrProposals {
         this.meter = meter;
     }
 
+    /// Never asks to add one of `nodes`, which go on fetching. The controller would reject the whole proposal,
+    /// and until then `acks=all` would wait for the very node that is too slow.
+    public IsrProposals excluding(IntPredicate nodes) {
+        handedOver = nodes;
+        return this;
+    }
+
     /// Any thread. The outcome is delivered once, on the partition's lane.
     public void propose(Partition partition, IsrProposal proposal) {
         List<Integer> isr = partition.view().assignment().isr();
         lane.execute(() -> {
-            queue.add(new Pending(partition, proposal, isr));
+            Pending pending = new Pending(partition, proposal, isr);
+            List<Integer> wanted = proposal.replicas();
+            List<IsrProposal.Member> allowed = proposal.isr().stream()
+                    .filter(member -> isr.contains(member.replica()) || !handedOver.test(member.replica()))
+                    .toList();
+            if (allowed.size() == wanted.size()) queue.add(pending);
+            else if (allowed.size() == isr.size() && wanted.containsAll(isr))
+                deliver(pending, new IsrProposalResult.Rejected(Errors.INELIGIBLE_REPLICA));
+            else
+                queue.add(new Pending(
+                        partition,
+                        new IsrProposal(
+                                proposal.proposalId(), proposal.leaderEpoch(), proposal.partitionEpoch(), allowed),
+                        isr));
             gather();
         });
     }

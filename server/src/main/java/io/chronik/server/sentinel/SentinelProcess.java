@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class SentinelProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SentinelProcess.class);
     private static final long END_MS = 1_000;
+    private static final long STUCK_CHECK_MS = 50;
 
     /// The time that the event loops may need after a stall to notice all closed connections.
     private static final long AFTER_STALL_MS = 2_000;
@@ -36,6 +38,7 @@ public final class SentinelProcess implements AutoCloseable {
     private final CountDownLatch listening = new CountDownLatch(1);
     /// Counted down when a sentinel is monitoring, or when it is clear that none will.
     private final CountDownLatch settled = new CountDownLatch(1);
+    private volatile BooleanSupplier stuck = () -> false;
     private volatile boolean watching;
     private volatile long answeredNs;
     /// When the last answer was given that came later than the limit.
@@ -58,6 +61,11 @@ public final class SentinelProcess implements AutoCloseable {
     public synchronized void start() {
         if (isClosed || thread != null || ports.isEmpty() || !SentinelLaunch.isPossible()) return;
         thread = Thread.ofPlatform().name("chronik-sentinel").daemon().start(this::run);
+    }
+
+    /// The sentinel gets no response while `condition` holds, as if the whole process had stalled.
+    public void countAsStalled(BooleanSupplier condition) {
+        stuck = condition;
     }
 
     /// The client ports are bound, so monitoring can begin. Idempotent.
@@ -145,6 +153,9 @@ public final class SentinelProcess implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(Sentinel.QUESTION)) {
                     listening.await();
+                    while (stuck.getAsBoolean()) {
+                        if (closed.await(STUCK_CHECK_MS, TimeUnit.MILLISECONDS)) break;
+                    }
                     onAnswering();
                     // At most one response is outstanding, so this write never blocks.
                     answers.write('0' + factor.getAsInt());

@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
+import io.chronik.metadata.NodeImage;
 import io.chronik.replication.Partition;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.controller.ControllerService;
@@ -85,7 +86,12 @@ public final class ClusterMember {
     }
 
     public IsrProposals isrProposals(ReplicationMeter meter) {
-        return new IsrProposals(nodeId, session::epoch, channel, lanes.apply("ISR changes"), meter);
+        return new IsrProposals(nodeId, session::epoch, channel, lanes.apply("ISR changes"), meter)
+                .excluding(id -> quorum.image
+                        .current()
+                        .node(id)
+                        .filter(node -> node.state() == NodeImage.State.SHUTTING_DOWN)
+                        .isPresent());
     }
 
     /// The metadata for request handlers. A change is acknowledged once `replicas` have applied it.

@@ -46,6 +46,8 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                         lookup,
                         node.resources().lanes().workers(),
                         node.resources().lanes().lane("internal offset lookup timers")));
+        ApiHandler describeCluster =
+                ofFeatures.nodeExtensions().orElse(new DescribeClusterHandler(controller, node.addresses()));
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 new ProtocolExtensions(Map.of(
@@ -53,9 +55,7 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                                 node.replicas().repairs().handler(),
                                 PeerClusterQuery.TAG,
                                 node.resources().peers().discovery()))
-                        .orElse(ofFeatures
-                                .nodeExtensions()
-                                .orElse(new DescribeClusterHandler(controller, node.addresses()))));
+                        .orElse(node.membership().fitness().extensions().orElse(describeCluster)));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {
             if (!RaftHandler.APIS.contains(api)) apis.add(api, SlowRequestOffloader.offLoop(handler));
         });

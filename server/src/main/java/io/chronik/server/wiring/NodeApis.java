@@ -66,7 +66,8 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
     }
 
     private Apis build(RequestInterceptor interceptor, ReadAuthorizer reads, FetchMeter fetched, ApiHandler metadata) {
-        Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(interceptor, node.metadata()::image));
+        Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(
+                node.membership().fitness().gate().behind(interceptor), node.metadata()::image));
         addRecords(apis, reads, fetched);
         apis.add(ApiKeys.METADATA, metadata);
         addDescriptions(apis);

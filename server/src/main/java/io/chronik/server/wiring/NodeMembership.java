@@ -1,11 +1,17 @@
 package io.chronik.server.wiring;
 
+import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.handover.Fitness;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
 import io.chronik.server.net.listener.SocketServer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,6 +31,9 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
     private final NodeResources resources;
     private final MetadataQuorum quorum;
     private final ClusterMember member;
+    private final Fitness fitness;
+    /// A task on its way through the clients' event loops. Used on the sentinel's thread.
+    private @Nullable CompletableFuture<Void> round;
     private volatile boolean serving;
     private @Nullable SocketServer clients;
 
@@ -42,6 +51,17 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
                         peers.clocks().sessions(),
                         failure -> resources.node().fatal().fail("the controller rejected this node", failure)),
                 this);
+        this.fitness = new Fitness(
+                quorum.image(),
+                quorum.log(),
+                member.session(),
+                new Fitness.Environment(
+                        resources.lanes().lane("lease", peers.clock()),
+                        peers.clocks().sessions(),
+                        peers.network(),
+                        resources.disk()));
+        resources.node().context().health().add(this::findings);
+        resources.metrics().handOver().watch(fitness.check()::condition, this::handedOver);
     }
 
     private static SessionSettings sessionSettings(NodeResources resources, MetadataQuorum quorum) {
@@ -64,6 +84,41 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
 
     ClusterMember member() {
         return member;
+    }
+
+    Fitness fitness() {
+        return fitness;
+    }
+
+    /// Why this node has handed over its partitions, if it has.
+    Optional<Impairment> handedOver() {
+        Impairment own = fitness.check().condition().impairment();
+        return !serving && own != Impairment.NONE
+                ? Optional.of(own)
+                : member.session().handedOver();
+    }
+
+    /// The controller reports the hand-overs, because a node with a stalled disk may be unable to.
+    private List<String> findings() {
+        List<String> findings = new ArrayList<>();
+        quorum.controller()
+                .handedOver()
+                .forEach((node, cause) ->
+                        findings.add("Node " + node + " has handed over its partitions: " + cause.text() + "."));
+        Impairment own = fitness.check().condition().impairment();
+        if (own != Impairment.NONE && handedOver().isEmpty())
+            findings.add("This node is impaired: " + own.text() + ".");
+        return findings;
+    }
+
+    /// Whether an event loop that would have to close client connections is blocked, usually on the disk.
+    /// A true result is in doubt, and the caller asks again until it is false.
+    boolean isStuck() {
+        boolean isReplaced = !serving || handedOver().isPresent();
+        if (round != null && round.isDone()) round = null;
+        else if (round == null && isReplaced)
+            round = CompletableFuture.runAsync(() -> {}, resources.loops().throughAll()::execute);
+        return (isReplaced && round != null) || fitness.check().isOverdue();
     }
 
     boolean isRegistered() {
@@ -95,6 +150,7 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
     /// Asks the controller to move leadership to other nodes, then ends the session.
     @Override
     public void close() {
+        fitness.check().stop();
         boolean alone = quorum.controller().image().nodes().size() <= 1;
         if (resources.config().cluster().controlledShutdown() && !alone) {
             try {

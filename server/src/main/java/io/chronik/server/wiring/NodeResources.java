@@ -11,6 +11,8 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
+import io.chronik.server.handover.DataDisk;
+import io.chronik.server.handover.ProbeFile;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.membership.ClusterDiscovery;
 import io.chronik.server.membership.PeerClusterQuery;
@@ -36,6 +38,7 @@ public record NodeResources(
         NodeMemory memory,
         MetadataDirectory directory,
         LogStore store,
+        DataDisk disk,
         WallClock clock,
         EventLoops loops,
         ClientPorts clientPorts,
@@ -56,7 +59,10 @@ public record NodeResources(
         // identity, and must hold the lock of the directory.
         MetadataDirectory directory = new MetadataDirectory(config.storage().directory());
         directory.identity(config.nodeId());
-        LogStore store = context.lifecycle().onStop(openStore(node));
+        DataDisk disk =
+                new DataDisk(new ProbeFile(new FileDisk(), config.storage().directory()));
+        LogStore store = context.lifecycle().onStop(openStore(node, disk));
+        context.lifecycle().onStop(disk);
         if (!config.cluster().bootstrapsAlone()) directory.directoryId();
 
         EventLoops loops =
@@ -95,6 +101,7 @@ public record NodeResources(
                 memory,
                 directory,
                 store,
+                disk,
                 new SystemClock(),
                 loops,
                 context.lifecycle().onStop(new ClientPorts(loops, node.reservedPorts())),
@@ -103,7 +110,7 @@ public record NodeResources(
                 new CompletableFuture<>());
     }
 
-    private static LogStore openStore(ConfiguredNode node) throws Exception {
+    private static LogStore openStore(ConfiguredNode node, DataDisk disk) throws Exception {
         NodeConfig.Storage storage = node.context().config().storage();
         return FileLogStore.open(
                 new FileDisk(),
@@ -111,7 +118,7 @@ public record NodeResources(
                 LogStoreOptions.defaults()
                         .withProducerIdExpirationMs(storage.producerIdExpirationMs())
                         .withTails(storage.tails()),
-                new SyncListener(node.context().metrics(), node.fatal()));
+                new SyncListener(node.context().metrics(), node.fatal(), disk));
     }
 
     /// Handles DescribeCluster from peers until this node has a cluster, and later that of a [PeerClusterQuery]. A peer
@@ -146,7 +153,17 @@ public record NodeResources(
         return node.context().lifecycle();
     }
 
-    private record SyncListener(NodeMetrics metrics, FatalFailure fatal) implements DiskSyncer.Listener {
+    private record SyncListener(NodeMetrics metrics, FatalFailure fatal, DataDisk disk) implements DiskSyncer.Listener {
+        @Override
+        public void onAppendFailed() {
+            disk.onAppendFailed();
+        }
+
+        @Override
+        public void onGroupCommitBegun(long nowNs) {
+            disk.onSyncBegun(nowNs);
+        }
+
         @Override
         public void onSyncFailed(Throwable cause) {
             metrics.onSyncFailed();
@@ -155,6 +172,7 @@ public record NodeResources(
 
         @Override
         public void onGroupCommit(int clients, long bytes, long durationNs) {
+            disk.onSynced(durationNs);
             metrics.onSyncRound(clients, bytes, durationNs);
         }
     }

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;
@@ -17,6 +18,10 @@ record ReadinessCheck(
         NodeMembership membership) {
 
     Optional<String> obstacle() {
+        Optional<Impairment> cause = membership.handedOver();
+        if (cause.isPresent())
+            return Optional.of(
+                    "this node has handed over its partitions: " + cause.get().text());
         int controller = metadata.controllerId();
         if (controller >= 0 && membership.isServing()) return Optional.empty();
         Optional<String> missing = missingController.get();

@@ -32,6 +32,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
             resources.node().fatal().fail("the cluster was recovered without this node", fenced);
             return null;
         });
+        joined.membership().fitness().start(joined.replicas().registry());
         joined.replicas().scheduleMaintenance(resources);
         return new RegisteredNode(installed, check);
     }
@@ -44,6 +45,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
         SocketServer clients = new ClientListeners(installed).open(aroundRequests);
         clients.closedExternallyWhile(stalls::mayHaveClosedConnections);
         membership.admitThrough(clients);
+        stalls.countAsStalled(membership::isStuck);
         node.context()
                 .router()
                 .authenticateWith(

@@ -4,6 +4,7 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.sentinel.SentinelProcess;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Starts the load monitor, which extends failure timeouts on an overloaded machine, and the sentinel, a watchdog
 /// process that closes client connections when this node stalls. A single node has no peer to wait for and nowhere
@@ -41,6 +42,10 @@ public final class StallProtection {
     /// See [SentinelProcess#mayHaveClosedConnections].
     public boolean mayHaveClosedConnections() {
         return sentinel.mayHaveClosedConnections();
+    }
+
+    void countAsStalled(BooleanSupplier stuck) {
+        sentinel.countAsStalled(stuck);
     }
 
     public void onServing(MetadataQuorum quorum) throws InterruptedException {

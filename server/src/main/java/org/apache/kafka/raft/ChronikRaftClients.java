@@ -1,20 +1,43 @@
 package org.apache.kafka.raft;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 
 /// Chronik's only class in a package of Kafka: the Raft client's public constructor fixes the wait of a fetch at
 /// 500 ms, its dice and its queue, and only its package knows whether a node votes.
 public final class ChronikRaftClients {
+    private static final VarHandle CONTROL_RECORDS = controlRecords();
+
     private ChronikRaftClients() {}
+
+    /// The client tells its voters only while it leads.
+    private static VarHandle controlRecords() {
+        try {
+            return MethodHandles.privateLookupIn(KafkaRaftClient.class, MethodHandles.lookup())
+                    .findVarHandle(KafkaRaftClient.class, "partitionState", KRaftControlRecordStateMachine.class);
+        } catch (ReflectiveOperationException changed) {
+            throw new LinkageError("this version of kafka-raft is not supported", changed);
+        }
+    }
+
+    /// The ids of the newest voter set in the client's log, committed or not.
+    public static Set<Integer> voters(KafkaRaftClient<?> client) {
+        return Set.copyOf(((KRaftControlRecordStateMachine) CONTROL_RECORDS.getVolatile(client))
+                .lastVoterSet()
+                .voterIds());
+    }
 
     /// What of the client is ours to choose.
     public record Parts(

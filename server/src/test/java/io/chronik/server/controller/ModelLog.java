@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.NotControllerException;
@@ -55,6 +56,16 @@ final class ModelLog implements MetadataLog {
     @Override
     public Leader leader() {
         return leader;
+    }
+
+    @Override
+    public Position position() {
+        return new Position(appliedIndex(), Set.of(leader.nodeId()), true);
+    }
+
+    @Override
+    public void resign(int epoch) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

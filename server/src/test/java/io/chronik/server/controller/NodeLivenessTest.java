@@ -274,4 +274,13 @@ class NodeLivenessTest {
         }
         return expired;
     }
+
+    @Test
+    void aLateHeartbeatOnAnAbandonedConnectionDoesNotMakeItsCloseCount() {
+        NodeLiveness watched = new NodeLiveness(new NodeLiveness.Times(2_000, 100, 500), 0);
+        watched.onHeartbeat(2, 1, 8, 0, 0);
+        watched.onHeartbeat(2, 1, 7, 0, 0);
+        watched.onDisconnected(2, 7, 0);
+        assertThat(watched.expired(200)).isEmpty();
+    }
 }

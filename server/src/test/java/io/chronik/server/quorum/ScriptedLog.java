@@ -5,6 +5,7 @@ import io.chronik.server.config.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -31,6 +32,16 @@ public final class ScriptedLog implements MetadataLog {
     @Override
     public Leader leader() {
         return leader;
+    }
+
+    @Override
+    public Position position() {
+        return new Position(applied, Set.of(1, 2, 3), true);
+    }
+
+    @Override
+    public void resign(int epoch) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -46,6 +46,7 @@ public final class SimulatedClient {
     private final Deque<Unanswered> inFlight = new ArrayDeque<>();
     private SimulatedNetwork.Connection requests;
     private SimulatedNetwork.Connection answers;
+    private byte[] lastAcked = {};
     private int connections;
     private int number;
     private int nextSequence;
@@ -76,6 +77,14 @@ public final class SimulatedClient {
 
     public void stop() {
         stopped = true;
+    }
+
+    public int partition() {
+        return partition;
+    }
+
+    MemoryRecords lastAcked() {
+        return MemoryRecords.readableRecords(ByteBuffer.wrap(lastAcked.clone()));
     }
 
     public int ackedCount() {
@@ -174,6 +183,7 @@ public final class SimulatedClient {
                 to.close();
                 cluster.time().afterMs(chance.between(1, 30), () -> connectAgain(over));
             } else if (inFlight.remove(question)) {
+                lastAcked = question.bytes;
                 acked.add(new Acked(question.sent, committed.baseOffset()));
             }
         });

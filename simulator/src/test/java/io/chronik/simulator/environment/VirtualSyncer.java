@@ -3,12 +3,15 @@ package io.chronik.simulator.environment;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
+import io.chronik.server.handover.WatchedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /// Group commit in virtual time. Syncs run one at a time, and a request that arrives during a sync joins the next
 /// one. The bytes become durable at a random moment during the sync.
@@ -18,13 +21,40 @@ public final class VirtualSyncer implements DiskSyncer {
     private final SimulatedLogs logs;
     private final Faults faults;
     private final Set<Client> waiting = new LinkedHashSet<>();
+    private DiskSpeed speed = new DiskSpeed();
     private boolean busy;
+    private long begunMs;
+    private long lastMs = -1;
 
     public VirtualSyncer(SimulatedProcess process, SeededRandom chance, SimulatedLogs logs, Faults faults) {
         this.process = process;
         this.chance = chance;
         this.logs = logs;
         this.faults = faults;
+    }
+
+    /// Puts this syncer on a disk that can be slow or full, and returns that as the node's self-check sees it.
+    public WatchedDisk on(DiskSpeed diskSpeed, BooleanSupplier isFull) {
+        speed = diskSpeed;
+        return new WatchedDisk() {
+            @Override
+            public Writes takeWrites() {
+                Writes writes = new Writes(busy ? Math.max(lastMs, nowMs() - begunMs) : lastMs, false);
+                if (!busy) lastMs = -1;
+                return writes;
+            }
+
+            @Override
+            public CompletableFuture<State> probe() {
+                CompletableFuture<State> found = new CompletableFuture<>();
+                speed.pass(process, () -> found.complete(isFull.getAsBoolean() ? State.FULL : State.WRITABLE));
+                return found;
+            }
+        };
+    }
+
+    private long nowMs() {
+        return process.exactLane().nowMs();
     }
 
     @Override
@@ -35,6 +65,7 @@ public final class VirtualSyncer implements DiskSyncer {
 
     private void begin() {
         busy = true;
+        begunMs = nowMs();
         process.afterUs(chance.between(0, 100), () -> {
             List<Client> clients = List.copyOf(waiting);
             waiting.clear();
@@ -42,10 +73,12 @@ public final class VirtualSyncer implements DiskSyncer {
             for (Client client : clients) tasks.add(client.syncTask());
             long durationUs = durationUs();
             long durableUs = chance.between(0, durationUs);
-            process.afterUs(durableUs, () -> {
-                sync(tasks);
-                process.afterUs(durationUs - durableUs, () -> end(clients, tasks));
-            });
+            process.afterUs(
+                    durableUs,
+                    () -> speed.pass(process, () -> {
+                        sync(tasks);
+                        process.afterUs(durationUs - durableUs, () -> end(clients, tasks));
+                    }));
         });
     }
 
@@ -68,6 +101,7 @@ public final class VirtualSyncer implements DiskSyncer {
     private void end(List<Client> clients, List<SyncTask> tasks) {
         for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
         busy = false;
+        lastMs = nowMs() - begunMs;
         if (!waiting.isEmpty()) begin();
     }
 

@@ -33,6 +33,7 @@ public final class BadMachine {
         if (!faults.isEmpty()) losingNode = node().id();
 
         // Disk behaviour and network
+        Outages.addTo(this);
 
         // Clock
 

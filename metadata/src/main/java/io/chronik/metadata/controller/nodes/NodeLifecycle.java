@@ -184,6 +184,14 @@ public final class NodeLifecycle {
                 .orElse(Decision.none(false));
     }
 
+    /// Lets a node that has handed over its partitions lead and join ISRs again.
+    public Decision<Boolean> endHandOver(int nodeId, long epoch) {
+        return present(nodeId, epoch)
+                .filter(node -> node.state() == NodeImage.State.SHUTTING_DOWN)
+                .map(_ -> changed(new Command.UnfenceNode(nodeId, epoch), PartitionElections::onUnfenced, nodeId))
+                .orElse(Decision.none(false));
+    }
+
     /// The elections that fenced or stopping nodes require, but that no controller has made yet.
     public List<Command> overdue() {
         List<Command> commands = new ArrayList<>();
@@ -195,6 +203,25 @@ public final class NodeLifecycle {
             commands.addAll(due);
         }
         return commands;
+    }
+
+    /// Whether a partition gets no leader as long as this node has handed over.
+    public boolean isNeeded(int nodeId) {
+        if (image.node(nodeId).filter(node -> !node.fenced()).isEmpty()) return false;
+        for (TopicImage topic : image.topicsOf(nodeId)) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.hasLeader() || !partition.isCandidate(nodeId)) continue;
+                List<Integer> others = partition.candidates().stream()
+                        .filter(replica -> replica != nodeId
+                                && image.node(replica)
+                                        .filter(NodeImage::mayLead)
+                                        .isPresent())
+                        .toList();
+                if (others.size() < 2
+                        && others.stream().noneMatch(partition.elr().eligible()::contains)) return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the node leads nothing that another node could lead.

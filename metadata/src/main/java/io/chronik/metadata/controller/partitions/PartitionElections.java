@@ -263,7 +263,8 @@ public final class PartitionElections {
         int another = first(before.replicas(), isr);
         if (another != PartitionImage.NO_LEADER) return another;
         // A node in controlled shutdown keeps leading what no other node can lead.
-        return inSync && isUnfenced(before.leader()) ? before.leader() : PartitionImage.NO_LEADER;
+        boolean hasSuccessor = before.elr().eligible().stream().anyMatch(this::mayLead);
+        return inSync && isUnfenced(before.leader()) && !hasSuccessor ? before.leader() : PartitionImage.NO_LEADER;
     }
 
     private int first(List<Integer> replicas, List<Integer> eligible) {

@@ -18,10 +18,16 @@ final class BackoffMessageQueue implements RaftMessageQueue {
     static final long WAIT_MS = 2;
 
     private final RaftMessageQueue messages = new BlockingMessageQueue();
+    private final Runnable beforePoll;
     private int emptyPolls;
+
+    BackoffMessageQueue(Runnable beforePoll) {
+        this.beforePoll = beforePoll;
+    }
 
     @Override
     public Optional<QueueEntry> poll(long timeoutMs) {
+        beforePoll.run();
         boolean waits = timeoutMs <= 0 && emptyPolls >= MAX_EMPTY_POLLS;
         Optional<QueueEntry> message = messages.poll(waits ? WAIT_MS : timeoutMs);
         emptyPolls = timeoutMs > 0 || message.isPresent() ? 0 : emptyPolls + 1;

@@ -100,7 +100,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final AppliedIndex applied = new AppliedIndex();
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final ElectionOrder electionOrder = new ElectionOrder();
-    private final PeerMessageGuard guard = new PeerMessageGuard(new BackoffMessageQueue(), this::role);
+    private final PeerMessageGuard guard =
+            new PeerMessageGuard(new BackoffMessageQueue(this::publishPosition), this::role);
     private final Thread thread;
     /// The log end offset when this directory was first seen to be a voter. Used on the Raft thread, like the next
     /// field.
@@ -110,6 +111,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     /// Kept because the library swallows some exceptions of its listener. Used on the Raft thread.
     private @Nullable RuntimeException listenerFailure;
     private volatile Leader leader = new Leader(Leader.NONE, 0);
+    private volatile Position position = new Position(-1, Set.of(), false);
     private volatile Leader lastGone = leader;
     private volatile Events observer = (_, _) -> {};
 
@@ -175,6 +177,23 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     @Override
     public Leader leader() {
         return leader;
+    }
+
+    @Override
+    public Position position() {
+        return position;
+    }
+
+    /// Runs before and after each message. A leader commits only on a message, and a follower acknowledges one
+    /// only in its next poll, so an entry is published before it counts.
+    private void publishPosition() {
+        position = new Position(
+                log.endOffset().offset() - 1, ChronikRaftClients.voters(client), ChronikRaftClients.isVoter(client));
+    }
+
+    @Override
+    public void resign(int epoch) {
+        if (leader.equals(new Leader(identity.nodeId(), epoch))) client.resign(epoch);
     }
 
     /// Proposals are committed in the order of the calls, and each of up to 4 MiB as one batch: all or nothing. Only
@@ -320,6 +339,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 checkListenerName();
                 guard.run(client::poll);
                 if (listenerFailure != null) throw listenerFailure;
+                publishPosition();
                 rememberVote();
                 snapshots.afterPoll(image);
             }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A disk whose writes wait for space while it is full, instead of failing. The Raft library would stop the node on
+/// A disk whose writes wait while it is full or read-only, instead of failing. The Raft library would stop the node on
 /// any exception. This way a stalled leader is replaced by a voter that has space, and a single node continues once
 /// space is freed. After [#close()], a full disk fails as usual.
 public final class WaitForSpaceDisk implements Disk, AutoCloseable {
@@ -38,15 +38,22 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
                     LOG.atInfo().addKeyValue("file", path).log("disk space is available again; metadata writes resume");
                 return result;
             } catch (IOException e) {
-                if (!SystemError.isDiskFull(e) || isClosedAfterPause()) throw e;
+                if (!(SystemError.isDiskFull(e) || isReadOnly(e)) || isClosedAfterPause()) throw e;
                 if (failures == 0) {
                     LOG.atError()
                             .addKeyValue("file", path)
                             .addKeyValue("cause", e.getMessage())
-                            .log("the disk is full; metadata writes wait until space is freed");
+                            .log(
+                                    isReadOnly(e)
+                                            ? "the disk is read-only; metadata writes wait until it is writable"
+                                            : "the disk is full; metadata writes wait until space is freed");
                 }
             }
         }
+    }
+
+    private static boolean isReadOnly(IOException failure) {
+        return SystemError.READ_ONLY.isCauseOf(failure) || SystemError.NOT_PERMITTED.isCauseOf(failure);
     }
 
     private boolean isClosedAfterPause() throws IOException {

@@ -9,7 +9,7 @@ import org.apache.kafka.raft.RaftRequest;
 import org.junit.jupiter.api.Test;
 
 class BackoffMessageQueueTest {
-    private final BackoffMessageQueue queue = new BackoffMessageQueue();
+    private final BackoffMessageQueue queue = new BackoffMessageQueue(() -> {});
 
     @Test
     void whoAsksAgainAndAgainInVainWaits() {

@@ -22,7 +22,7 @@ class PeerMessageGuardTest {
     private final RuntimeException misfit = new IllegalStateException("does not fit");
 
     private Role role = Role.FOLLOWER;
-    private final PeerMessageGuard guard = new PeerMessageGuard(new BackoffMessageQueue(), () -> role);
+    private final PeerMessageGuard guard = new PeerMessageGuard(new BackoffMessageQueue(() -> {}), () -> role);
 
     @Test
     void aRedirectThatDoesNotFitIsIgnored() {
