@@ -22,7 +22,12 @@ public record CoordinatorThreads(
 
     /// `kind` begins the threads' names. None runs before there is work for it.
     public static CoordinatorThreads of(String kind) {
-        return of(kind, Time.SYSTEM, () -> new SystemTimerReaper(kind + "-timer", new SystemTimer(kind)));
+        return of(kind, Time.SYSTEM);
+    }
+
+    /// With a clock of the caller.
+    public static CoordinatorThreads of(String kind, Time time) {
+        return of(kind, time, () -> new SystemTimerReaper(kind + "-timer", new SystemTimer(kind)));
     }
 
     /// With a clock and a timer of the caller.

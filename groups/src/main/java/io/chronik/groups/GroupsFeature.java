@@ -113,7 +113,8 @@ public final class GroupsFeature implements Feature {
                                 cluster.nodeId(),
                                 cluster.metadata()::image,
                                 cluster.replicas()::find,
-                                cluster.peers())));
+                                cluster.peers())),
+                cluster.coordinatorTime());
         GroupTimelines timelines = new GroupTimelines();
         GroupMonitor monitor = new GroupMonitor(cluster, groups, timelines);
         cluster.sampler().add(monitor);

@@ -99,7 +99,7 @@ final class DeadLetterService implements RemovalGuard {
                         node.security()::permissionsOf),
                 new PeerTopicClient(
                         node.metadata(), this::connection, node.node().lanes().diskReaders()),
-                System::currentTimeMillis,
+                node.node().clock(),
                 node.node().lanes().lane("dead letters"));
     }
 

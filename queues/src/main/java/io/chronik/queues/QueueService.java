@@ -33,7 +33,7 @@ record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApi
         SharePartitions partitions = SharePartitions.start(new RuntimeContext(
                 lanes::lane,
                 lanes.diskReaders(),
-                System::currentTimeMillis,
+                cluster.node().clock(),
                 new PartitionLookup(cluster.metadata(), cluster.replicas()),
                 (image, groupId, topic) -> configOf(node, image, groupId, topic),
                 store,

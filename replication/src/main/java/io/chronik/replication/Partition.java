@@ -501,7 +501,8 @@ public final class Partition {
     /// Prepares a compaction if one is due. The caller runs it on a background thread and passes it to
     /// [#completeCompaction].
     public Optional<Compaction> prepareCompaction() {
-        return replica.isClosed()
+        // A compaction sets the time at which tombstones expire.
+        return replica.isClosed() || replica.wallClock.isInDoubt()
                 ? Optional.empty()
                 : replica.log.prepareCompaction(replica.highWatermark(), replica.wallClock.retentionNowMs());
     }

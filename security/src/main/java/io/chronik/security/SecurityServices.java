@@ -64,11 +64,9 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
                 node.lanes().lane("audit"));
         this.authenticator = new NodeAuthenticator(
                 new MetadataCredentialStore(
-                        metadata::image,
-                        metadata.clusterId(),
-                        TokenSecret.of(settings.set()),
-                        System::currentTimeMillis),
-                metrics);
+                        metadata::image, metadata.clusterId(), TokenSecret.of(settings.set()), node.clock()::nowMs),
+                metrics,
+                node.clock()::nowMs);
         this.clientQuotas = new ClientQuotas(settings, System::nanoTime, metrics);
         this.connectionQuotas = new ConnectionQuotas(settings, System::nanoTime);
 

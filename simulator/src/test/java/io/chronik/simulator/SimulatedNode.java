@@ -20,6 +20,8 @@ import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.clock.ClockExchange;
+import io.chronik.server.clock.ClusterClock;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.handover.Fitness;
@@ -44,6 +46,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualSyncer;
 import io.chronik.simulator.environment.VirtualTime;
+import io.chronik.simulator.machine.WrongClock;
 import io.chronik.simulator.oracle.SimulationFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,6 +89,7 @@ public final class SimulatedNode {
     private QuorumId quorumId = QUORUM;
     private boolean rejected;
     private int clientDropCount;
+    private long clockAheadMs;
 
     /// How much of the metadata its disk has.
     private int storedEntries = 1;
@@ -222,6 +226,11 @@ public final class SimulatedNode {
         return clientDropCount;
     }
 
+    public void setClockAheadBy(long aheadMs) {
+        cluster.trace("the clock of node %d is %d ms ahead", id, aheadMs);
+        clockAheadMs = aheadMs;
+    }
+
     public boolean hasLostDisk() {
         return lostDisk;
     }
@@ -252,6 +261,8 @@ public final class SimulatedNode {
         private final SimulatedProcess process;
         private final LoadMonitor load;
         private final SimulatedStore store;
+        private final ClusterClock clock =
+                new ClusterClock(() -> Math.max(0, cluster.time().nowMs() + clockAheadMs), cluster.time()::nowMs);
         private final AppliedImage image;
         private final SimulatedMetadataLog metadata;
         private final ControllerService controller;
@@ -310,7 +321,7 @@ public final class SimulatedNode {
                     store,
                     name -> load.withoutPauses().on(process.lane()),
                     step -> process.afterUs(chance.between(0, 3_000), step),
-                    () -> cluster.time().nowMs(),
+                    cluster.badMachine().has(WrongClock.NAME) ? clock : cluster.time()::nowMs,
                     cluster.topics(),
                     this,
                     maxLagMs,
@@ -474,6 +485,7 @@ public final class SimulatedNode {
 
         private void begin() {
             load.start();
+            if (cluster.badMachine().has(WrongClock.NAME)) compareClocks();
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
             var _ = member.register(registry).thenRun(() -> {
@@ -520,6 +532,13 @@ public final class SimulatedNode {
                         store.close();
                         whenClosed.run();
                     }));
+        }
+
+        private void compareClocks() {
+            image.addListener(new ClockExchange(id, clock, peers, _ -> true, process.quietLane()));
+            ProtocolExtensions readings =
+                    new ProtocolExtensions(Map.of(ClockExchange.TAG, ClockExchange.handler(clock)));
+            handlers.computeIfPresent(ApiKeys.DESCRIBE_CLUSTER, (_, others) -> readings.orElse(others));
         }
 
         private void probe(int node, Runnable refused) {

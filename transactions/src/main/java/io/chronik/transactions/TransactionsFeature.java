@@ -70,6 +70,13 @@ public final class TransactionsFeature implements Feature {
                         cluster.node().lanes()::lane,
                         meter),
                 (ids, markers, version) -> meter.watch(new Transactions(
-                        settings, cluster.coordinators().log(), ids, markers, version, meter, memory)));
+                        settings,
+                        cluster.coordinators().log(),
+                        ids,
+                        markers,
+                        version,
+                        meter,
+                        memory,
+                        cluster.coordinatorTime())));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.coordinators.InternalTopic;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
@@ -9,6 +10,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
@@ -84,5 +86,15 @@ public final class GroupSettings {
 
     ShareGroupConfig shareGroups() {
         return shareGroups;
+    }
+
+    /// The same as [#groups()], but offsets are kept longer while the clock of `time` is in doubt.
+    GroupCoordinatorConfig groupsOn(Time time) {
+        return new GroupCoordinatorConfig(changing) {
+            @Override
+            public long offsetsRetentionMs() {
+                return super.offsetsRetentionMs() + CoordinatorTime.doubtMs(time);
+            }
+        };
     }
 }

@@ -41,6 +41,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
@@ -67,11 +68,12 @@ public final class Groups {
             CoordinatorLog log,
             Authorizer authorizer,
             MemoryPool memory,
-            SharePorts shares) {
+            SharePorts shares,
+            Time time) {
         this(
                 settings,
                 log,
-                CoordinatorThreads.of("group"),
+                CoordinatorThreads.of("group", time),
                 ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.of(authorizer), memory, shares));
     }
 

@@ -47,7 +47,7 @@ final class KafkaGroupCoordinator {
             Optional<Authorizer> authorizer,
             SharePorts shares) {
         Metrics metrics = new Metrics(ports.time());
-        return new GroupCoordinatorService.Builder(nodeId, settings.groups())
+        return new GroupCoordinatorService.Builder(nodeId, settings.groupsOn(ports.time()))
                 .withWriter(ledgers.watching(ports.writer(members::letGo)))
                 .withLoader(ledgers.watching(loader(ports, settings)))
                 .withTime(ports.time())

@@ -81,7 +81,7 @@ final class GroupNode implements AutoCloseable {
                         MemoryPool.unlimited(MemoryKind.GROUPS)));
     }
 
-    private static Groups groups(
+    static Groups groups(
             CoordinatorLog log, Map<String, String> properties, CoordinatorThreads threads, MemoryPool memory) {
         GroupSettings settings = settings(properties);
         return new Groups(

@@ -41,8 +41,10 @@ public final class Redrives implements Redriven.Factory {
     public Redrives(ClusterContext cluster, DeadLetters deadLetters) {
         this.cluster = cluster;
         this.topic = new LedgerTopic(cluster, this::handle);
-        this.store =
-                new LedgerStore(topic::replica, cluster.memory().pool(MemoryKind.GROUPS), System::currentTimeMillis);
+        this.store = new LedgerStore(
+                topic::replica,
+                cluster.memory().pool(MemoryKind.GROUPS),
+                cluster.node().clock());
         this.context = new RedriveContext(
                 topic,
                 deadLetters,

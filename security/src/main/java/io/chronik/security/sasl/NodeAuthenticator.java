@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
@@ -40,6 +41,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     private final CredentialStore credentials;
     private final DecoyCredentials decoys;
     private final AuthenticationMeter meter;
+    private final LongSupplier nowMs;
     private final AuthenticationThreads threads = new AuthenticationThreads();
     private final byte[] passwordKey = new byte[KEY_BYTES];
     private final List<SaslAuthenticator> listeners = new CopyOnWriteArrayList<>();
@@ -56,7 +58,8 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     /// changes.
     public record SignedIn(KafkaPrincipal principal, BooleanSupplier isValid) {}
 
-    public NodeAuthenticator(CredentialStore credentials, AuthenticationMeter meter) {
+    public NodeAuthenticator(CredentialStore credentials, AuthenticationMeter meter, LongSupplier nowMs) {
+        this.nowMs = nowMs;
         this.credentials = credentials;
         this.decoys = new DecoyCredentials(credentials);
         this.meter = meter;
@@ -83,7 +86,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
         Map<String, SaslMechanism> mechanisms = new LinkedHashMap<>();
         for (String name : config.mechanisms()) mechanisms.put(name, mechanism(name, config));
         SaslAuthenticator authenticator =
-                new SaslAuthenticator(new SaslPolicy(config, mechanisms, TIMEOUT_MS, required), threads, meter);
+                new SaslAuthenticator(new SaslPolicy(config, mechanisms, TIMEOUT_MS, required), threads, meter, nowMs);
         listeners.add(authenticator);
         return authenticator;
     }
@@ -144,8 +147,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     public Optional<KafkaPrincipal> verifyBearerToken(String token) {
         for (JwtValidator validator : bearerTokens) {
             try {
-                String name =
-                        validator.validate(token, System.currentTimeMillis()).principalName();
+                String name = validator.validate(token, nowMs.getAsLong()).principalName();
                 return Optional.of(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name));
             } catch (InvalidTokenException invalid) {
                 LOG.atDebug().addKeyValue("reason", invalid.getMessage()).log("a bearer token is not valid");
@@ -168,7 +170,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
                 () -> NANOSECONDS.toMillis(System.nanoTime()));
         JwtValidator validator = new JwtValidator(bearer, keys);
         bearerTokens.add(validator);
-        return new OAuthBearerMechanism(validator, System::currentTimeMillis);
+        return new OAuthBearerMechanism(validator, nowMs);
     }
 
     /// Closes the connections of users and tokens that have been deleted.

@@ -6,6 +6,7 @@ import io.chronik.server.net.ConnectionControl;
 import io.chronik.server.net.RequestHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -20,9 +21,11 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
     private final SaslPolicy policy;
     private final AuthenticationThreads threads;
     private final AuthenticationMeter meter;
+    private final LongSupplier nowMs;
     private final Set<SaslConnectionHandler> authenticated = ConcurrentHashMap.newKeySet();
 
-    SaslAuthenticator(SaslPolicy policy, AuthenticationThreads threads, AuthenticationMeter meter) {
+    SaslAuthenticator(SaslPolicy policy, AuthenticationThreads threads, AuthenticationMeter meter, LongSupplier nowMs) {
+        this.nowMs = nowMs;
         this.policy = policy;
         this.threads = threads;
         this.meter = meter;
@@ -36,6 +39,10 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
     /// Closes the connections of users and tokens that have been deleted.
     public void onCredentialsChanged() {
         authenticated.forEach(SaslConnectionHandler::closeIfUserDeleted);
+    }
+
+    long nowMs() {
+        return nowMs.getAsLong();
     }
 
     void compute(Runnable step) {

@@ -220,7 +220,7 @@ final class SaslConnectionHandler implements RequestHandler {
                     () -> responder.rejected("Authentication failed: the mechanism cannot change on a connection"));
             return;
         }
-        long lifetimeMs = user.lifetimeMs(System.currentTimeMillis(), policy.maxSessionMs(mechanism));
+        long lifetimeMs = user.lifetimeMs(authenticator.nowMs(), policy.maxSessionMs(mechanism));
         long expiresNs = System.nanoTime() + MILLISECONDS.toNanos(lifetimeMs);
         session = new SaslSession(mechanism, user, lifetimeMs > 0, expiresNs, before != null, current.startNs());
         attempt = null;

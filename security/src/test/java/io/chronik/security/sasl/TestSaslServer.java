@@ -92,7 +92,10 @@ final class TestSaslServer implements AutoCloseable {
                 names.getLast(), new ScramSaslMechanism(ScramMechanism.SCRAM_SHA_256, credentials, decoys, threads));
         mechanisms.put(BROKEN, new Broken());
         login = new SaslAuthenticator(
-                new SaslPolicy(config, mechanisms, patienceMs, required), threads, AuthenticationMeter.NONE);
+                new SaslPolicy(config, mechanisms, patienceMs, required),
+                threads,
+                AuthenticationMeter.NONE,
+                System::currentTimeMillis);
         Apis.Builder apis = new Apis.Builder(RequestInterceptor.OPEN)
                 .add(
                         ApiKeys.METADATA,

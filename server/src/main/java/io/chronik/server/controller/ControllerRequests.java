@@ -125,7 +125,7 @@ public final class ControllerRequests {
                                     context.settings(),
                                     context.catalog(),
                                     quota,
-                                    System.currentTimeMillis()),
+                                    context.nowMs()),
                             DeleteTopicsResponseData::setThrottleTimeMs),
                     DeleteTopicsResponse::new);
 

@@ -9,6 +9,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.partitions.LogEnds;
+import io.chronik.replication.WallClock;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
 import io.chronik.server.quorum.AppliedImage;
@@ -84,6 +85,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private OptionalLong controllerLostMs = OptionalLong.empty();
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile Supplier<Map<Integer, Impairment>> handedOver = Map::of;
+    private volatile WallClock clock = System::currentTimeMillis;
     private volatile int controllerId = NO_LEADER;
 
     /// The latest epoch in which this node was the controller.
@@ -145,6 +147,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         probe = nodeProbe;
     }
 
+    /// Sets the clock by which topics in the trash and delegation tokens expire.
+    public void useClock(WallClock agreed) {
+        clock = agreed;
+    }
+
     /// `told` runs on the controller's lane whenever the quorum's leader or epoch changes.
     public void onControllerChange(Runnable told) {
         controllerChanges.add(told);
@@ -188,7 +195,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 decide(
                         originOf(spec),
                         newest -> decider.decide(
-                                request, new Context(newest, settings, catalog, limits, diskReports(), logEnds)));
+                                request, new Context(newest, settings, catalog, limits, diskReports(), logEnds, clock.nowMs())));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 forwardToQuorum(
                         spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));
@@ -284,8 +291,16 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         BalancerTask balancer = new BalancerTask(lane, term::decideOffLane, this::diskReports, settings, catalog);
         PreferredLeaderTask leaders =
                 new PreferredLeaderTask(lane, term::decideOffLane, term::newest, timeouts.balanceMs());
-        ControllerTasks tasks =
-                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, voters, balancer, leaders);
+        ControllerTasks tasks = new ControllerTasks(
+                lane,
+                term,
+                nodes.liveness(),
+                settings,
+                catalog,
+                voters,
+                balancer,
+                leaders,
+                () -> clock.retentionNowMs());
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
         handedOver = nodes.handOvers()::current;

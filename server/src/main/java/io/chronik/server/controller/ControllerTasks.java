@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
@@ -80,7 +81,8 @@ final class ControllerTasks {
             ConfigCatalog catalog,
             Voters voters,
             BalancerTask balancer,
-            PreferredLeaderTask preferredLeaders) {
+            PreferredLeaderTask preferredLeaders,
+            LongSupplier expiryNowMs) {
         this.preferredLeaders = preferredLeaders;
         this.balancer = balancer;
         this.voters = voters;
@@ -98,8 +100,7 @@ final class ControllerTasks {
         tasks.add(growth(InternalTopics.REDRIVE, "offsets.topic.replication.factor", settings));
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
-        tasks.add(
-                new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, System.currentTimeMillis())));
+        tasks.add(new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, expiryNowMs.getAsLong())));
     }
 
     private List<Command> moveReplicas(ClusterImage newest) {

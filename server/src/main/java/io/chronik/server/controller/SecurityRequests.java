@@ -107,7 +107,7 @@ final class SecurityRequests {
                 context.newest(),
                 context.settings().brokerProperties(),
                 Requester.of(request).principal(),
-                System.currentTimeMillis());
+                context.nowMs());
     }
 
     static final List<ControllerRequest<?, ?>> ALL = List.of(

@@ -1,5 +1,6 @@
 package io.chronik.server.feature;
 
+import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
@@ -38,6 +39,10 @@ public record ClusterContext(
 
     public int nodeId() {
         return node.config().nodeId();
+    }
+
+    public CoordinatorTime coordinatorTime() {
+        return new CoordinatorTime(node.clock()::nowMs, node.clock()::retentionNowMs);
     }
 
     ClusterContext guardedBy(FeatureGuard guard) {

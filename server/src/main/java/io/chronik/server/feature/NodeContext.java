@@ -1,5 +1,6 @@
 package io.chronik.server.feature;
 
+import io.chronik.server.clock.ClusterClock;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.http.Router;
 import io.chronik.server.isolation.FeatureGuard;
@@ -9,11 +10,13 @@ import io.chronik.server.metrics.NodeMetrics;
 /// What a feature can use from the [configure][Feature#configure] phase on, before the node has a cluster.
 ///
 /// @param lanes creates serial executors, and runs blocking and periodic work on the node's shared threads
+/// @param clock the time for whatever is stored or expires, instead of the machine's clock
 /// @param router the routes of the HTTP port. They are served while the node is still starting.
 /// @param guard takes the failures of an [optional][Feature#isOptional] feature
 public record NodeContext(
         NodeConfig config,
         Lanes lanes,
+        ClusterClock clock,
         Router router,
         NodeMetrics metrics,
         HealthChecks health,
@@ -25,6 +28,7 @@ public record NodeContext(
         return new NodeContext(
                 config,
                 lanes.guardedBy(feature),
+                clock,
                 router.guardedBy(feature),
                 metrics.guardedBy(feature),
                 health.guardedBy(feature),

@@ -69,6 +69,8 @@ public interface PeerNetwork extends AutoCloseable {
         SEARCH_STATUS,
         /// Forwards a search to a node that has the index.
         SEARCH,
+        /// Reads a node's wall clock.
+        CLOCK,
         PROBE
     }
 

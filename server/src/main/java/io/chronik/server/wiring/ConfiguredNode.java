@@ -1,5 +1,7 @@
 package io.chronik.server.wiring;
 
+import io.chronik.server.clock.ClockReport;
+import io.chronik.server.clock.ClusterClock;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.HealthChecks;
@@ -56,8 +58,10 @@ public record ConfiguredNode(
         NodeHttp http = lifecycle.onStop(new NodeHttp(config, readiness));
         Lanes lanes = lifecycle.onStop(
                 new Lanes((lane, failure) -> fatal.fail("an event on lane " + lane + " failed", failure)));
+        ClusterClock clock = ClusterClock.ofThisMachine();
+        metrics.register(families -> ClockReport.collect(families, clock));
         NodeContext context = new NodeContext(
-                config, lanes, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
+                config, lanes, clock, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());

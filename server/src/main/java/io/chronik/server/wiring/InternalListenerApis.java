@@ -13,6 +13,7 @@ import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.api.internal.RaftHandler;
 import io.chronik.server.api.records.ListOffsetsHandler;
 import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.membership.PeerClusterQuery;
@@ -53,6 +54,8 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                 new ProtocolExtensions(Map.of(
                                 RangeHandler.TAG,
                                 node.replicas().repairs().handler(),
+                                ClockExchange.TAG,
+                                ClockExchange.handler(node.resources().clock()),
                                 PeerClusterQuery.TAG,
                                 node.resources().peers().discovery()))
                         .orElse(node.membership().fitness().extensions().orElse(describeCluster)));

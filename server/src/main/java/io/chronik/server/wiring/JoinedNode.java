@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
@@ -31,6 +32,7 @@ public record JoinedNode(
         NodeReplicas replicas = NodeReplicas.open(resources, membership.member(), quorum.controller()::image);
         MetadataService metadata = membership.member().metadata(replicas.registry());
         JoinedNode joined = new JoinedNode(resources, quorum, addresses, membership, replicas, metadata);
+        joined.compareClocks();
         joined.addListeners();
         return joined;
     }
@@ -47,6 +49,18 @@ public record JoinedNode(
                 node -> stored.internalAddress(node)
                         .flatMap(address -> quorum.addresses().route(new NodeAddress(node, address))));
         return addresses;
+    }
+
+    private void compareClocks() {
+        ClockExchange exchange = new ClockExchange(
+                resources.config().nodeId(),
+                resources.clock(),
+                resources.peers().network(),
+                node -> quorum.log().voterAddress(node).isPresent(),
+                resources.lanes().lane("clocks", resources.peers().clock()));
+        metadata.addListener(exchange);
+        resources.node().context().health().add(exchange.report()::findings);
+        quorum.controller().useClock(resources.clock());
     }
 
     private void addListeners() {

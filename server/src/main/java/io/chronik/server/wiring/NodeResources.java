@@ -5,8 +5,8 @@ import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.sync.DiskSyncer;
-import io.chronik.replication.WallClock;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.clock.ClusterClock;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
@@ -39,7 +39,6 @@ public record NodeResources(
         MetadataDirectory directory,
         LogStore store,
         DataDisk disk,
-        WallClock clock,
         EventLoops loops,
         ClientPorts clientPorts,
         NodePeers peers,
@@ -102,7 +101,6 @@ public record NodeResources(
                 directory,
                 store,
                 disk,
-                new SystemClock(),
                 loops,
                 context.lifecycle().onStop(new ClientPorts(loops, node.reservedPorts())),
                 peers,
@@ -143,6 +141,10 @@ public record NodeResources(
 
     NodeMetrics metrics() {
         return node.context().metrics();
+    }
+
+    ClusterClock clock() {
+        return node.context().clock();
     }
 
     Lanes lanes() {

@@ -36,6 +36,7 @@ public final class BadMachine {
         Outages.addTo(this);
 
         // Clock
+        add(WrongClock.NAME, WrongClock::new);
 
         faults.forEach(MachineFault::start);
     }

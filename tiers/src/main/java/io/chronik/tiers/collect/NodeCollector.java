@@ -34,7 +34,12 @@ public final class NodeCollector implements TierPart, WriteAccess {
         collector = new Collector(
                 lanes.lane("store-collector"),
                 new Collector.Context(
-                        cluster.nodeId(), cluster.metadata(), stores, ownership, backups, System::currentTimeMillis),
+                        cluster.nodeId(),
+                        cluster.metadata(),
+                        stores,
+                        ownership,
+                        backups,
+                        cluster.node().clock()),
                 settings);
     }
 

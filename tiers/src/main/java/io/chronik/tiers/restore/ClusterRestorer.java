@@ -132,7 +132,8 @@ public final class ClusterRestorer {
     private void restore() {
         RestoreSource source = new BackupSelection(settings, stores)
                 .read(metadata.image().tiers().restores().cluster());
-        ClusterPlanner planner = new ClusterPlanner(source, System.currentTimeMillis());
+        ClusterPlanner planner =
+                new ClusterPlanner(source, cluster.node().clock().nowMs());
         LOG.atInfo()
                 .addKeyValue("url", source.url())
                 .addKeyValue("point", source.point().id().key())

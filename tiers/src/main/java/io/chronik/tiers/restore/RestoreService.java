@@ -167,7 +167,7 @@ public final class RestoreService implements ExtensionService<RestoreRequest, Re
         Map<Integer, TopicPlanner.Cut> cuts =
                 request.toTimeMs().map(timeMs -> cuts(source, topic, timeMs)).orElse(Map.of());
         boolean isForeign = !point.clusterId().equals(cluster.metadata().clusterId());
-        return new TopicPlanner(source, defaults, System.currentTimeMillis())
+        return new TopicPlanner(source, defaults, cluster.node().clock().nowMs())
                 .plan(
                         topic,
                         new TopicPlanner.Target(

@@ -1,6 +1,7 @@
 package io.chronik.transactions.coordinator;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.transactions.coordinator.Decision.Answer;
 import io.chronik.transactions.coordinator.Decision.Change;
 import io.chronik.transactions.coordinator.Decision.EndFirst;
@@ -233,7 +234,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     /// Removes expired ids, a limited number at a time.
     private CoordinatorResult<Void, CoordinatorRecord> expire() {
-        long oldestMs = time.milliseconds() - surroundings.settings.idExpirationMs();
+        long oldestMs = time.milliseconds() - CoordinatorTime.doubtMs(time) - surroundings.settings.idExpirationMs();
         List<CoordinatorRecord> forgotten = new ArrayList<>();
         for (Map.Entry<String, Transaction> entry : transactions.entrySet()) {
             Transaction transaction = entry.getValue();

@@ -14,6 +14,7 @@ import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /// The transactions that this node coordinates: those of the transactional ids whose partition of
@@ -39,12 +40,13 @@ public final class Transactions {
             MarkerWriter markers,
             IntSupplier version,
             TransactionMeter meter,
-            MemoryPool memory) {
+            MemoryPool memory,
+            Time time) {
         this(
                 settings,
                 log,
                 new TransactionShards.Services(ids, markers, version, meter, memory),
-                CoordinatorThreads.of("transaction"),
+                CoordinatorThreads.of("transaction", time),
                 TransactionRuntime::threads);
     }
 
@@ -53,7 +55,7 @@ public final class Transactions {
             CoordinatorLog log,
             TransactionShards.Services services,
             CoordinatorThreads threads,
-            Function<org.apache.kafka.common.utils.Time, TransactionRuntime> parts) {
+            Function<Time, TransactionRuntime> parts) {
         this.settings = settings;
         this.version = services.version();
         this.coordinator = new Coordinator<>(

@@ -7,22 +7,24 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
 
-/// The time that Kafka's Raft client sees: the wall clock, less what the [LoadAwareClock] has not counted. The client
-/// has
+/// The time that Kafka's Raft client sees: monotonic time, less what the [LoadAwareClock] has not counted. It
+/// starts at the wall clock but ignores its jumps, because one backwards would stop every timer. The client has
 /// one clock for its fetch, election, check-quorum and request timeouts, so this extends all of them alike. Any thread.
 final class RaftTime implements Time {
     private final LoadAwareClock clock;
     private final LongSupplier monotonicMs;
+    private final long originMs;
     private volatile LongSupplier behindMs = this::uncountedMs;
 
     RaftTime(LoadAwareClock clock, LongSupplier monotonicMs) {
         this.clock = clock;
         this.monotonicMs = monotonicMs;
+        this.originMs = Time.SYSTEM.milliseconds() - monotonicMs.getAsLong();
     }
 
     @Override
     public long milliseconds() {
-        return Time.SYSTEM.milliseconds() - behindMs.getAsLong();
+        return originMs + monotonicMs.getAsLong() - behindMs.getAsLong();
     }
 
     @Override
@@ -44,7 +46,7 @@ final class RaftTime implements Time {
     /// `response`, with the timestamps that clients read moved to the wall clock.
     ApiMessage withWallClock(ApiMessage response) {
         if (!(response instanceof DescribeQuorumResponseData described)) return response;
-        long shiftMs = behindMs.getAsLong();
+        long shiftMs = Time.SYSTEM.milliseconds() - milliseconds();
         described.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(quorum -> Stream.concat(quorum.currentVoters().stream(), quorum.observers().stream()))

@@ -15,6 +15,7 @@ class RaftTimeTest {
     private final VirtualTime time = new VirtualTime();
     private final LoadMonitor load = new LoadMonitor(time.lane(), () -> 0, 2_000);
     private final RaftTime raftTime = new RaftTime(load.loadAware(), time::nowMs);
+    private final long startMs = raftTime.milliseconds();
 
     RaftTimeTest() {
         load.start();
@@ -24,15 +25,16 @@ class RaftTimeTest {
 
     @Test
     void theClientDoesNotSeeAPause() {
-        long beforeMs = System.currentTimeMillis();
-
-        assertThat(raftTime.milliseconds() + SKIPPED_MS).isBetween(beforeMs, System.currentTimeMillis());
+        assertThat(raftTime.milliseconds()).isEqualTo(startMs + 250);
     }
 
     @Test
     void clientsAreToldTheWallClock() {
         // Given
-        ReplicaState voter = new ReplicaState().setLastFetchTimestamp(1_000).setLastCaughtUpTimestamp(-1);
+        long beforeMs = System.currentTimeMillis();
+        ReplicaState voter = new ReplicaState()
+                .setLastFetchTimestamp(raftTime.milliseconds())
+                .setLastCaughtUpTimestamp(-1);
         var response = new DescribeQuorumResponseData()
                 .setTopics(List.of(new DescribeQuorumResponseData.TopicData()
                         .setPartitions(List.of(
@@ -42,7 +44,7 @@ class RaftTimeTest {
         var _ = raftTime.withWallClock(response);
 
         // Then
-        assertThat(voter.lastFetchTimestamp()).isEqualTo(1_000 + SKIPPED_MS);
+        assertThat(voter.lastFetchTimestamp()).isBetween(beforeMs, System.currentTimeMillis());
         assertThat(voter.lastCaughtUpTimestamp()).isEqualTo(-1);
     }
 }

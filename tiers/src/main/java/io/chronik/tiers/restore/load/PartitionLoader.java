@@ -132,7 +132,8 @@ public final class PartitionLoader implements TierPart {
         try {
             if (!isWanted(task)) return false;
             load.download(reader);
-            if (isInternal) load.repair(cluster.metadata().image(), System.currentTimeMillis());
+            if (isInternal)
+                load.repair(cluster.metadata().image(), cluster.node().clock().nowMs());
         } finally {
             slots.release();
         }
