@@ -32,6 +32,11 @@ public final class InternalTopics {
         return Topic.isInternal(topic) || SCHEMAS.equals(topic) || REDRIVE.equals(topic);
     }
 
+    /// A default that is meant for the clients' topics must not take fsync from the cluster's own state.
+    public static boolean ignoresNodeDefault(String topic, String setting) {
+        return setting.equals("chronik.durability") && contains(topic);
+    }
+
     /// Rejects topic configs under which a topic's state could be lost. `configs` are the topic's own, and valid.
     public static void checkConfigs(String topic, Map<String, String> configs) {
         if (topic.equals(SCHEMAS)) checkSchemas(configs);

@@ -3,6 +3,8 @@ package io.chronik.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,5 +44,23 @@ class InternalTopicsTest {
                     assertThatThrownBy(() -> InternalTopics.checkConfigs(InternalTopics.SCHEMAS, configs))
                             .hasMessageContaining(name);
                 });
+    }
+
+    @Test
+    void aDefaultOfPageCacheDoesNotApplyToInternalTopics() {
+        EffectiveConfig config = new EffectiveConfig(
+                new KafkaConfigCatalog(), ClusterImage.EMPTY, 1, Map.of("chronik.durability", "page-cache"));
+
+        assertThat(List.of(
+                        "orders",
+                        "__consumer_offsets",
+                        "__transaction_state",
+                        "__share_group_state",
+                        InternalTopics.SCHEMAS,
+                        InternalTopics.REDRIVE))
+                .filteredOn(topic -> !config.topicValue(topic, "chronik.durability")
+                        .orElseThrow()
+                        .equals("fsync"))
+                .containsExactly("orders");
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.metadata.config;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.config.EffectiveSetting.Synonym;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -123,7 +124,7 @@ public final class EffectiveConfig {
         ConfigSource ownSource = ownSource(resource);
         List<Synonym> found = new ArrayList<>();
         collect(found, List.of(key.name()), own, ownSource);
-        collectFromNode(found, key.synonyms());
+        if (!InternalTopics.ignoresNodeDefault(resource.name(), key.name())) collectFromNode(found, key.synonyms());
         if (nobodySet(found) && wantsTwoInSync(key, resource)) {
             found.addFirst(new Synonym(key.name(), "2", ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG));
         }
