@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
@@ -83,6 +84,7 @@ public class InMemoryCoordinatorLog implements CoordinatorLog {
 
     @Override
     public long append(TopicPartition partition, MemoryRecords records) {
+        if (records.sizeInBytes() > MAX_MESSAGE_SIZE_BYTES) throw new RecordTooLargeException();
         List<Runnable> news = new ArrayList<>();
         long endOffset;
         synchronized (this) {

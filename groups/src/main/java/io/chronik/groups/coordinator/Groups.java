@@ -57,6 +57,7 @@ import org.apache.kafka.server.authorizer.Authorizer;
 /// limit.
 public final class Groups {
     private final GroupSettings settings;
+    private final OversizedCommits oversized;
     private final Coordinator<GroupShards> coordinator;
 
     /// `log` serves `__consumer_offsets` on node `nodeId`. Starts nothing.
@@ -83,6 +84,7 @@ public final class Groups {
             CoordinatorThreads threads,
             Function<ShardPorts, GroupShards> shards) {
         this.settings = settings;
+        this.oversized = new OversizedCommits(log);
         this.coordinator = new Coordinator<>(settings.offsetsTopic(), log, threads, shards);
     }
 
@@ -167,7 +169,8 @@ public final class Groups {
             RequestTexts.check("group id", request.groupId(), 0);
             shards.trashed().beforeCommit(request.groupId());
             return shards.admission()
-                    .commit(request, () -> shards.library().commitOffsets(context, request, BufferSupplier.NO_CACHING));
+                    .commit(request, () -> shards.library().commitOffsets(context, request, BufferSupplier.NO_CACHING))
+                    .thenApply(response -> oversized.explain(request, response));
         });
     }
 
@@ -181,7 +184,8 @@ public final class Groups {
                     .commit(
                             request,
                             () -> shards.library()
-                                    .commitTransactionalOffsets(context, request, BufferSupplier.NO_CACHING));
+                                    .commitTransactionalOffsets(context, request, BufferSupplier.NO_CACHING))
+                    .thenApply(response -> oversized.explain(request, response));
         });
     }
 

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -182,7 +181,7 @@ class TransactionsTest {
 
             // Then
             assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isBetween(timeout, timeout.plus(SLACK));
-            assertThatThrownBy(lazy::commitTransaction).isInstanceOf(InvalidTxnStateException.class);
+            assertThatThrownBy(lazy::commitTransaction).isInstanceOf(ProducerFencedException.class);
         }
     }
 }

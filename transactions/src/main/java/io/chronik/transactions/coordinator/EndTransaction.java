@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Invariants:
 ///
 /// - An outcome is final. Once PREPARE_COMMIT or PREPARE_ABORT is written, a request for the opposite outcome of
-///   that transaction is rejected with INVALID_TXN_STATE.
+///   that transaction is rejected with INVALID_TXN_STATE. A commit that its timeout has overtaken is no fault of
+///   the producer, and gets PRODUCER_FENCED in every version.
 /// - A retry changes nothing. It waits until the markers are written, and gets the same result as the first
 ///   request.
 /// - Only the current producer id and epoch can end a transaction. The one exception is a retry in version 2.
@@ -39,7 +40,10 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
     }
 
     private Decision<ProducerAndEpoch> decideRaising(Transaction known, long freshProducerId, long nowMs) {
-        if (isRepeated(known)) return again(known);
+        if (isRepeated(known)) {
+            if (commit && known.wasAbortedAfterTimeout()) throw Errors.PRODUCER_FENCED.exception();
+            return again(known);
+        }
         // The producer already uses its next id; the switch completes with the markers.
         if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new Decision.Wait<>();
         AddPartitions.check(known, producer);

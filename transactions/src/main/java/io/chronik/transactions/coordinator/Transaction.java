@@ -103,6 +103,10 @@ public record Transaction(
         return status == Status.ONGOING && timeoutMs != NO_TIMEOUT && nowMs - startMs >= timeoutMs;
     }
 
+    boolean wasAbortedAfterTimeout() {
+        return (status == Status.PREPARE_ABORT || status == Status.COMPLETE_ABORT) && updatedMs - startMs >= timeoutMs;
+    }
+
     /// The same producer id for a producer that begins anew.
     Transaction withEpoch(int next, short last, int newTimeoutMs, long nowMs) {
         return new Transaction(

@@ -164,4 +164,20 @@ class MovedCoordinatorTest {
         // Then
         assertThat(errorOf(added)).isEqualTo(Errors.NOT_COORDINATOR);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0", "2"})
+    void aCommitAfterTheTimeoutIsFenced(short version) {
+        // Given
+        node.version = version;
+        ProducerAndEpoch producer = node.begun();
+
+        // When
+        node.lanes.advance(3_600_000);
+
+        // Then
+        assertThat(errorOf(node.end(producer, true))).isEqualTo(Errors.PRODUCER_FENCED);
+        node.move();
+        assertThat(errorOf(node.end(producer, true))).isEqualTo(Errors.PRODUCER_FENCED);
+    }
 }
