@@ -8,13 +8,13 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
-/// The offsets of one commit are one batch of `__consumer_offsets`. Kafka's coordinator reports a batch that is too
-/// large as UNKNOWN_SERVER_ERROR, which this replaces with the protocol's error for that case.
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
+/// The offsets of one commit are one batch of `__consumer_offsets`. Kafka's coordinator reports a batch that is too
+/// large as UNKNOWN_SERVER_ERROR, which this replaces with the protocol's error for that case.
 record OversizedCommits(CoordinatorLog log) {
     /// An upper bound on a record without its texts.
     private static final int RECORD_BYTES = 80;

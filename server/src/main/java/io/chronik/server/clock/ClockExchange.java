@@ -89,7 +89,7 @@ public final class ClockExchange implements ImageListener {
         isRegistered = image.nodes().containsKey(nodeId);
         peers = image.nodes().values().stream()
                 .filter(node -> node.id() != nodeId)
-                .sorted(Comparator.comparing(NodeImage::fenced).thenComparing(NodeImage::id))
+                .sorted(Comparator.comparing(NodeImage::fenced).thenComparingInt(NodeImage::id))
                 .limit(MAX_PEERS)
                 .toList();
         responses.keySet().retainAll(peers.stream().map(NodeImage::id).toList());

@@ -62,7 +62,8 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
             ConfigCatalog catalog,
             MutationQuotas limits,
             Map<Integer, DiskReport> disks,
-            LogEnds logs, long nowMs) {
+            LogEnds logs,
+            long nowMs) {
         /// Before any node has reported its disk.
         public Context(ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {
             this(newest, settings, catalog, limits, Map.of(), new LogEnds(), System.currentTimeMillis());

@@ -195,7 +195,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 decide(
                         originOf(spec),
                         newest -> decider.decide(
-                                request, new Context(newest, settings, catalog, limits, diskReports(), logEnds, clock.nowMs())));
+                                request,
+                                new Context(newest, settings, catalog, limits, diskReports(), logEnds, clock.nowMs())));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 forwardToQuorum(
                         spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));

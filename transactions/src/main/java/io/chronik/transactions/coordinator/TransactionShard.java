@@ -19,6 +19,7 @@ import java.util.function.IntSupplier;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
@@ -46,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private static final String EXPIRY = "expiry";
     private static final int EXPIRED_AT_ONCE = 1_000;
+    /// The tombstones of one check are one batch, which must not exceed `max.message.bytes`.
+    private static final int EXPIRED_ID_BYTES = 512 << 10;
+
     private static final long NEXT_EXPIRED_MS = 100;
     private static final long LOOK_MS = 100;
 
@@ -236,13 +240,18 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private CoordinatorResult<Void, CoordinatorRecord> expire() {
         long oldestMs = time.milliseconds() - CoordinatorTime.doubtMs(time) - surroundings.settings.idExpirationMs();
         List<CoordinatorRecord> forgotten = new ArrayList<>();
+        int idBytes = 0;
+        boolean isFull = false;
         for (Map.Entry<String, Transaction> entry : transactions.entrySet()) {
             Transaction transaction = entry.getValue();
             boolean idle = !transaction.isEnding() && transaction.status() != Transaction.Status.ONGOING;
-            if (idle && transaction.updatedMs() < oldestMs) forgotten.add(TransactionRecords.tombstone(entry.getKey()));
-            if (forgotten.size() >= EXPIRED_AT_ONCE) break;
+            if (!idle || transaction.updatedMs() >= oldestMs) continue;
+            forgotten.add(TransactionRecords.tombstone(entry.getKey()));
+            idBytes += Utils.utf8Length(entry.getKey());
+            isFull = forgotten.size() >= EXPIRED_AT_ONCE || idBytes >= EXPIRED_ID_BYTES;
+            if (isFull) break;
         }
-        expireLater(forgotten.size() >= EXPIRED_AT_ONCE ? NEXT_EXPIRED_MS : surroundings.settings.expiryCheckMs());
-        return new CoordinatorResult<>(forgotten, true); // One batch may not hold them all.
+        expireLater(isFull ? NEXT_EXPIRED_MS : surroundings.settings.expiryCheckMs());
+        return new CoordinatorResult<>(forgotten, true);
     }
 }
