@@ -1,10 +1,12 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.Elr;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -148,6 +150,24 @@ public sealed interface Command
         public UpdateIsr(Uuid topicId, int partition, List<Integer> isr, int leaderEpoch, int partitionEpoch) {
             this(topicId, partition, isr, leaderEpoch, partitionEpoch, Elr.NONE);
         }
+    }
+
+    /// Whether `command` names an eligible leader replica, which its older versions cannot.
+    static boolean hasElr(Command command) {
+        Stream<Elr> all = switch (command) {
+            case CreateTopic create -> create.partitions().stream().map(PartitionImage::elr);
+            case AddPartitions add -> add.partitions().stream().map(PartitionImage::elr);
+            case TrashCommand.SetTrashedPartitions set ->
+                set.partitions().stream().map(PartitionImage::elr);
+            case AssignPartition assign -> Stream.of(assign.state().elr());
+            case UpdateIsr update -> Stream.of(update.elr());
+            case SetPartitionLeader elections ->
+                elections.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(Election::elr);
+            default -> Stream.empty();
+        };
+        return !all.allMatch(Elr::isEmpty);
     }
 
     private static SortedMap<String, String> sorted(Map<String, String> map) {

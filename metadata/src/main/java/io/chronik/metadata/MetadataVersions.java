@@ -49,7 +49,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
-        if (Elr.isIn(command)) return FAULT_TOLERANCE;
+        if (Command.hasElr(command)) return FAULT_TOLERANCE;
         return switch (command) {
             case BalancingCommand _ -> OPERATIONS;
             case SecurityCommand _ -> SECURITY;

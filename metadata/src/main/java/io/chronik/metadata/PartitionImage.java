@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.Elr;
 import java.util.List;
 
 /// The assignment and leadership of a partition.

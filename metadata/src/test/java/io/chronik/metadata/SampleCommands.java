@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.Elr;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

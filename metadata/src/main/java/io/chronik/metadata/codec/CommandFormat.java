@@ -3,13 +3,13 @@ package io.chronik.metadata.codec;
 import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
-import io.chronik.metadata.Elr;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.election.Elr;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -155,7 +155,7 @@ final class CommandFormat {
     }
 
     private static int version(Command command) {
-        if (Elr.isIn(command)) {
+        if (Command.hasElr(command)) {
             return command instanceof Command.UpdateIsr || command instanceof TrashCommand ? 2 : 3;
         }
         boolean v1 = switch (command) {

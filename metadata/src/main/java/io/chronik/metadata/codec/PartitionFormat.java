@@ -1,8 +1,8 @@
 package io.chronik.metadata.codec;
 
 import io.chronik.metadata.Command;
-import io.chronik.metadata.Elr;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.election.Elr;
 import java.util.List;
 
 /// The stored fields of a partition. Values that follow from the replicas, as in every new partition, are omitted:

@@ -1,11 +1,11 @@
 package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.Elr;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.election.Elr;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.Elr;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.election.Elr;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

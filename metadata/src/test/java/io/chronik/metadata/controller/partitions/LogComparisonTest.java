@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.Elr;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.metadata.election.Elr;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.chronik.metadata;
+package io.chronik.metadata.election;
 
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -20,24 +20,6 @@ public record Elr(List<Integer> eligible, List<Integer> lastKnown) {
     /// Shares [#NONE], which nearly every partition has.
     public static Elr of(List<Integer> eligible, List<Integer> lastKnown) {
         return eligible.isEmpty() && lastKnown.isEmpty() ? NONE : new Elr(eligible, lastKnown);
-    }
-
-    /// Whether `command` names any such replica.
-    public static boolean isIn(Command command) {
-        Stream<Elr> all = switch (command) {
-            case Command.CreateTopic create -> create.partitions().stream().map(PartitionImage::elr);
-            case Command.AddPartitions add -> add.partitions().stream().map(PartitionImage::elr);
-            case TrashCommand.SetTrashedPartitions set ->
-                set.partitions().stream().map(PartitionImage::elr);
-            case Command.AssignPartition assign -> Stream.of(assign.state().elr());
-            case Command.UpdateIsr update -> Stream.of(update.elr());
-            case Command.SetPartitionLeader elections ->
-                elections.topics().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .map(Command.Election::elr);
-            default -> Stream.empty();
-        };
-        return !all.allMatch(Elr::isEmpty);
     }
 
     public boolean isEmpty() {
