@@ -32,6 +32,7 @@ final class Commands {
         commands.put("link", () -> new io.chronik.cli.link.LinkCommand());
         commands.put("storage", () -> new io.chronik.cli.storage.StorageCommand());
         commands.put("backup", () -> new io.chronik.cli.backup.BackupCommand());
+        commands.put("scrub", () -> new io.chronik.cli.scrub.ScrubCommand());
         commands.put("cluster", () -> new io.chronik.cli.cluster.ClusterCommand());
         commands.put("node", () -> new io.chronik.cli.member.NodeCommand());
         commands.put("health", () -> new io.chronik.cli.cluster.HealthCommand());

@@ -6,6 +6,7 @@ import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
 import io.chronik.console.api.RedriveRoutes;
+import io.chronik.console.api.ScrubRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
@@ -39,6 +40,7 @@ final class ConsoleApi {
                         new SessionRoutes(router, node, isReadOnly).routes(),
                         new ClusterRoutes(clients, node).routes(),
                         new BalancingRoutes(clients).routes(),
+                        new ScrubRoutes(clients).routes(),
                         new TopicRoutes(clients).routes(),
                         new TrashRoutes(clients).routes(),
                         new StorageRoutes(clients).routes(),

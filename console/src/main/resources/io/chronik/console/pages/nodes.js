@@ -4,6 +4,7 @@ import { Action, needs, Opener } from "../forms.js";
 import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 import { Balancing } from "./balancing.js";
+import { Scrub } from "./scrub.js";
 
 const { h1 } = tags;
 const TONES = { active: "good", draining: "warn", fenced: "bad" };
@@ -56,6 +57,7 @@ const Nodes = view(({ query, session }) =>
       ]),
       query.do === "drain" && nodes.filter(({ id }) => String(id) === query.on).map(Drain),
       nodes.length > 1 && Balancing({ query, session, may }),
+      Scrub({ query, session, may }),
     ]),
     Command(`${chronik("node list")}\n${chronik("node check", String(session.node))}`),
   ),

@@ -1,9 +1,15 @@
 package io.chronik.server.extension;
 
+import io.chronik.admin.extension.Extension;
 import io.chronik.base.Lazy;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Registers protocol extensions in a feature's install phase. Nothing of an extension is built or loaded before its
 /// first request.
@@ -19,6 +25,18 @@ public final class Extensions {
                         tag,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> handler.get().handle(request))));
+    }
+
+    /// Responds to another node with the result of `handler`, or with its error.
+    public static <Q, A> void respond(ClientRequest request, Extension<Q, A> extension, Function<Q, A> handler) {
+        DescribeClusterResponseData response;
+        try {
+            response = extension.response(handler.apply(ExtensionErrors.requestIn(
+                    extension, (DescribeClusterRequestData) request.body().data())));
+        } catch (RuntimeException failure) {
+            response = ExtensionErrors.responseOf(failure);
+        }
+        request.reply(new DescribeClusterResponse(response));
     }
 
     /// Lets other nodes submit the decision with this tag while this node is the controller.

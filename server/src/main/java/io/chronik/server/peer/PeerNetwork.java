@@ -71,6 +71,8 @@ public interface PeerNetwork extends AutoCloseable {
         SEARCH,
         /// Reads a node's wall clock.
         CLOCK,
+        /// Compares replicas, and forwards requests about scrubs.
+        SCRUB,
         PROBE
     }
 

@@ -12,6 +12,7 @@ import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
 import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.recovery.RecoveryStatus;
+import io.chronik.server.scrub.Scrubs;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.trash.NodeTrash;
 import java.util.List;
@@ -47,6 +48,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 joined.membership().member().session(),
                 resources.store(),
                 trash::sizeBytes);
+        Scrubs.install(cluster, joined.replicas().repairs());
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

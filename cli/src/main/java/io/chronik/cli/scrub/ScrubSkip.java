@@ -1,0 +1,70 @@
+package io.chronik.cli.scrub;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.scrub.ScrubRequest;
+import io.chronik.admin.scrub.ScrubStatus;
+import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.output.Confirmation;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `chronik scrub skip`.
+@Command(
+        name = "skip",
+        description = {
+            "Give up damaged records that have no intact copy, so that consumers can go on.",
+            "Records in the range that some replica or the object store still has are kept."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  chronik scrub skip orders 0 1500 1509",
+            "  chronik scrub skip orders 0 1500 1509 --yes"
+        })
+final class ScrubSkip extends ClientCommand {
+    /// Each replica rewrites a segment.
+    private static final int TIMEOUT_MS = 600_000;
+
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
+    private String topic = "";
+
+    @Parameters(index = "1", paramLabel = "PARTITION", description = "The partition.")
+    private int partition;
+
+    @Parameters(index = "2", paramLabel = "FIRST", description = "The first offset to skip.")
+    private long firstOffset;
+
+    @Parameters(index = "3", paramLabel = "LAST", description = "The last offset to skip.")
+    private long lastOffset;
+
+    @Option(names = "--force", description = "Skip them although a replica is down, which may have them.")
+    private boolean force;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    @Override
+    protected int run(Admin admin) {
+        Topics.named(admin, List.of(topic));
+        String range = "offsets " + firstOffset + " to " + lastOffset + " of " + topic + "-" + partition;
+        if (!yes)
+            Confirmation.ask(output, "Give up the damaged records at " + range + " for good?", "nothing was skipped");
+        try (ExtensionClient cluster = new ExtensionClient(connection.clientProperties(), TIMEOUT_MS)) {
+            ScrubStatus status = cluster.send(
+                    ScrubRequest.EXTENSION,
+                    new ScrubRequest.SkipDamage(topic, partition, firstOffset, lastOffset, force));
+            if (status.skippedOffsets() == 0)
+                throw new Failure(
+                        "nothing was skipped at " + range + "; `chronik scrub status` lists what has no intact copy");
+            output.show(status, out -> out.println("Skipped " + status.skippedOffsets() + " of the " + range + "."));
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.scrub.ScrubRequest;
+import io.chronik.admin.scrub.ScrubStatus;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Route;
+import java.util.List;
+
+/// Scrubs, and the damage that is being repaired.
+public record ScrubRoutes(ClientPool clients) {
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/scrub", READ, "Returns each node's scrub, and the damaged records.")
+                        .json(
+                                ScrubStatus.class,
+                                call -> clients.send(call, ScrubRequest.EXTENSION, new ScrubRequest.DescribeScrub())),
+                Route.put("/v1/scrub", WRITE, "Starts a scrub on all nodes.")
+                        .json(
+                                ScrubStatus.class,
+                                call -> clients.send(call, ScrubRequest.EXTENSION, new ScrubRequest.StartScrub())));
+    }
+}

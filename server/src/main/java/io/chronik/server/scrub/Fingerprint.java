@@ -1,0 +1,30 @@
+package io.chronik.server.scrub;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/// Identifies a batch by its header, which has the CRC of its records and the fields that the CRC leaves out.
+public record Fingerprint(long baseOffset, long endOffset, long hash) {
+    private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
+
+    /// Empty for a batch that compaction or a skip has changed, since replicas may differ in those.
+    static Optional<Fingerprint> of(ByteBuffer buffer, int at) {
+        long base = BatchHeader.baseOffset(buffer, at);
+        long end = BatchHeader.lastOffset(buffer, at) + 1;
+        if (BatchHeader.recordCount(buffer, at) != end - base
+                || BatchHeader.hasDeleteHorizon(buffer, at)
+                || GapBatch.isAt(buffer, at)) return Optional.empty();
+        long crc = Integer.toUnsignedLong(buffer.getInt(at + BatchHeader.CRC_AT));
+        return Optional.of(
+                new Fingerprint(base, end, ((long) BatchHeader.leaderEpoch(buffer, at) << Integer.SIZE) | crc));
+    }
+
+    static long digest(List<Fingerprint> batches) {
+        long digest = 0;
+        for (Fingerprint batch : batches) digest = ((digest + batch.baseOffset) * MULTIPLIER + batch.hash) * MULTIPLIER;
+        return digest;
+    }
+}

@@ -1,0 +1,115 @@
+package io.chronik.server.scrub;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.log.read.LogView;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/// Compares a leader's committed batches with those of its in-sync followers. That finds what no checksum can: a
+/// valid batch in the wrong place, such as one that a lost truncation has left behind. All methods block.
+public final class ReplicaComparison {
+    static final int TAG = 30_123;
+    static final Extension<Request, Response> EXTENSION = new Extension<>(TAG, "scrubs", Request.class, Response.class);
+
+    private static final int TIMEOUT_MS = 10_000;
+    /// A follower that has compacted less can have far more bytes for the same offsets.
+    private static final int MAX_BYTES = 2 * ScrubPass.STEP_BYTES;
+
+    /// Asks for the batches in [fromOffset, toOffset) unless they have `digest`. With `outvoted`, it tells the
+    /// replica to repair those instead.
+    public record Request(
+            String topicId,
+            String topic,
+            int partition,
+            int leaderEpoch,
+            long fromOffset,
+            long toOffset,
+            long digest,
+            List<Fingerprint> outvoted) {
+        Request with(List<Fingerprint> wrong) {
+            return new Request(topicId, topic, partition, leaderEpoch, fromOffset, toOffset, digest, wrong);
+        }
+    }
+
+    public record Response(boolean same, List<Fingerprint> batches) {
+        static final Response ABSTAINS = new Response(false, List.of());
+    }
+
+    private final int nodeId;
+    private final PartitionRegistry registry;
+    private final ScrubPeers peers;
+
+    ReplicaComparison(int nodeId, PartitionRegistry registry, ScrubPeers peers) {
+        this.nodeId = nodeId;
+        this.registry = registry;
+        this.peers = peers;
+    }
+
+    /// `own` are the next committed batches of `leader`, at least one. Returns the contradictions that stay.
+    List<Fingerprint> compare(TopicIdPartition id, PartitionView leader, List<Fingerprint> own) {
+        Request request = new Request(
+                id.topicId().toString(),
+                id.topic(),
+                id.partition(),
+                leader.leaderEpoch(),
+                own.getFirst().baseOffset(),
+                own.getLast().endOffset(),
+                Fingerprint.digest(own),
+                List.of());
+        Map<Integer, List<Fingerprint>> batches = new TreeMap<>();
+        for (int node : leader.assignment().isr()) {
+            Response response = node == nodeId ? new Response(true, List.of()) : ask(node, request);
+            batches.put(node, response.same() ? own : response.batches());
+        }
+        if (batches.values().stream().allMatch(own::equals)) return List.of();
+        BatchVote vote = BatchVote.of(batches, leader.assignment().replicas().size());
+        vote.outvoted().forEach((node, wrong) -> {
+            var _ = ask(node, request.with(wrong));
+        });
+        return vote.disputed();
+    }
+
+    private Response ask(int node, Request request) {
+        if (node == nodeId) return respond(request);
+        return peers.ask(node, 0, EXTENSION, request, TIMEOUT_MS)
+                .exceptionally(_ -> Optional.empty())
+                .join()
+                .orElse(Response.ABSTAINS);
+    }
+
+    Response respond(Request request) {
+        PartitionView view = registry.find(
+                        new TopicIdPartition(Uuid.fromString(request.topicId()), request.partition(), request.topic()))
+                .map(Partition::view)
+                .orElse(null);
+        if (view == null || view.leaderEpoch() != request.leaderEpoch()) return Response.ABSTAINS;
+        for (Fingerprint batch : request.outvoted()) view.log().declareDamaged(batch.baseOffset(), batch.endOffset());
+        if (!request.outvoted().isEmpty()) return Response.ABSTAINS;
+        List<Fingerprint> own =
+                read(view.log(), request.fromOffset(), Math.min(request.toOffset(), view.highWatermark()));
+        return Fingerprint.digest(own) == request.digest() ? new Response(true, List.of()) : new Response(false, own);
+    }
+
+    private static List<Fingerprint> read(LogView log, long fromOffset, long toOffset) {
+        List<Fingerprint> batches = new ArrayList<>();
+        long bytes = 0;
+        for (long offset = fromOffset; offset < toOffset && bytes < MAX_BYTES; ) {
+            LogView.Verified step = log.verify(
+                    offset,
+                    toOffset,
+                    ScrubPass.STEP_BYTES,
+                    (buffer, at) -> Fingerprint.of(buffer, at).ifPresent(batches::add));
+            offset = Math.max(offset + 1, step.nextOffset());
+            bytes += step.bytes();
+        }
+        return batches;
+    }
+}

@@ -1,0 +1,132 @@
+package io.chronik.server.scrub;
+
+import io.chronik.admin.scrub.ScrubStatus;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.TopicIdPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads all replicas of this node once, step by step. One thread calls [#step], which blocks on the disk; any may
+/// read the progress.
+final class ScrubPass {
+    static final int STEP_BYTES = 1 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
+    private static final int MAX_DISPUTES = 100;
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final int nodeId;
+    private final PartitionRegistry registry;
+    private final ReplicaComparison comparison;
+    private final NavigableMap<String, TopicIdPartition> remaining = new TreeMap<>();
+    private final List<ScrubStatus.Damage> disputes = new CopyOnWriteArrayList<>();
+    private final Set<TopicIdPartition> unreadable = ConcurrentHashMap.newKeySet();
+    private final AtomicLong doneBytes = new AtomicLong();
+
+    private long offset;
+    /// Where the current replica ended when its turn came. Producers may be faster than the scrub.
+    private long endOffset = Long.MAX_VALUE;
+
+    private int failures;
+
+    ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ScrubState from) {
+        this.nodeId = nodeId;
+        this.registry = registry;
+        this.comparison = comparison;
+        for (Partition partition : registry.all()) {
+            String name = PartitionDirectory.name(
+                    partition.id().topicId(), partition.id().partition());
+            if (name.compareTo(from.partition()) < 0)
+                doneBytes.addAndGet(partition.view().log().sizeBytes());
+            else if (partition.view().log().endOffset() > 0) remaining.put(name, partition.id());
+        }
+        this.offset = remaining.containsKey(from.partition()) ? from.offset() : 0;
+    }
+
+    boolean isDone() {
+        return remaining.isEmpty();
+    }
+
+    ScrubState position(ScrubState state) {
+        return state.at(remaining.firstKey(), offset);
+    }
+
+    /// Returns the bytes that it has read.
+    long step() {
+        TopicIdPartition id = remaining.firstEntry().getValue();
+        long bytes = 0;
+        try {
+            Partition partition = registry.find(id).orElse(null);
+            if (partition == null) endOffset = 0;
+            else bytes = verify(id, partition.view());
+            failures = 0;
+        } catch (LogFailure | LogDamaged failure) {
+            // Retention, compaction or a repair may have replaced a file meanwhile.
+            if (++failures == MAX_ATTEMPTS) {
+                LOG.atError().addKeyValue("partition", id).setCause(failure).log("could not scrub a replica");
+                unreadable.add(id);
+            }
+        }
+        if (offset >= endOffset || failures == MAX_ATTEMPTS) {
+            remaining.pollFirstEntry();
+            offset = 0;
+            endOffset = Long.MAX_VALUE;
+            failures = 0;
+        }
+        doneBytes.addAndGet(bytes);
+        return bytes;
+    }
+
+    private long verify(TopicIdPartition id, PartitionView view) {
+        endOffset = Math.min(endOffset, view.log().durableEndOffset());
+        boolean compares = view.leading() && view.assignment().isr().size() > 1;
+        List<Fingerprint> committed = new ArrayList<>();
+        LogView.Verified step = view.log().verify(offset, endOffset, STEP_BYTES, (buffer, at) -> {
+            if (compares && BatchHeader.lastOffset(buffer, at) < view.highWatermark())
+                Fingerprint.of(buffer, at).ifPresent(committed::add);
+        });
+        if (!committed.isEmpty()) onDisputed(id, comparison.compare(id, view, committed));
+        offset = Math.max(offset + 1, step.nextOffset());
+        return step.bytes();
+    }
+
+    private void onDisputed(TopicIdPartition id, List<Fingerprint> batches) {
+        if (batches.isEmpty() || disputes.size() >= MAX_DISPUTES) return;
+        long first = batches.getFirst().baseOffset();
+        long last = batches.stream().mapToLong(Fingerprint::endOffset).max().orElseThrow() - 1;
+        LOG.atError()
+                .addKeyValue("partition", id)
+                .addKeyValue("firstOffset", first)
+                .addKeyValue("lastOffset", last)
+                .log("replicas have different committed records, and no majority tells which are right");
+        disputes.add(
+                new ScrubStatus.Damage(nodeId, id.topic(), id.partition(), first, last, ScrubStatus.Damage.DISPUTED));
+    }
+
+    long doneBytes() {
+        return doneBytes.get();
+    }
+
+    List<ScrubStatus.Damage> disputes() {
+        return List.copyOf(disputes);
+    }
+
+    long unreadableCount() {
+        return unreadable.size();
+    }
+}

@@ -1,0 +1,124 @@
+package io.chronik.server.scrub;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.scrub.ScrubRequest;
+import io.chronik.admin.scrub.ScrubStatus;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// Passes an operator's request to the nodes, and merges their responses. The status needs DESCRIBE on the cluster,
+/// and leaves out the topics that the caller may not describe. A change needs ALTER, and a skip also DELETE on the
+/// topic. Stateless.
+record ScrubService(ClusterContext cluster, LocalScrubs local) implements ExtensionService<ScrubRequest, ScrubStatus> {
+    private static final int STATUS_SLOT = 1;
+    private static final int SKIP_SLOT = 2;
+    private static final int STATUS_MS = 3_000;
+    private static final int SKIP_MS = 120_000;
+
+    @Override
+    public Extension<ScrubRequest, ScrubStatus> extension() {
+        return ScrubRequest.EXTENSION;
+    }
+
+    @Override
+    public void authorize(ScrubRequest request, ClientPermissions permissions) {
+        AclOperation operation =
+                request instanceof ScrubRequest.DescribeScrub ? AclOperation.DESCRIBE : AclOperation.ALTER;
+        ExtensionService.require(permissions, Permission.ofCluster(operation).onCluster());
+        if (request instanceof ScrubRequest.SkipDamage skip)
+            ExtensionService.require(
+                    permissions,
+                    Permission.of(ResourceType.TOPIC, AclOperation.DELETE).on(skip.topic()));
+    }
+
+    @Override
+    public ScrubStatus handle(ScrubRequest request, ClientPermissions permissions) {
+        if (!(request instanceof ScrubRequest.SkipDamage skip)) return askAll(request, permissions, 0);
+        var describe = new ScrubRequest.DescribeScrub();
+        return askAll(
+                describe,
+                permissions,
+                skip(skip, askAll(describe, permissions, 0).silentNodes()));
+    }
+
+    private ScrubStatus askAll(ScrubRequest request, ClientPermissions permissions, long skipped) {
+        Map<Integer, CompletableFuture<Optional<ScrubStatus>>> responses = new TreeMap<>();
+        for (int node : cluster.metadata().image().nodes().keySet())
+            responses.put(node, ask(node, request, STATUS_SLOT, STATUS_MS).exceptionally(_ -> Optional.empty()));
+        List<ScrubStatus> all = new ArrayList<>();
+        List<Integer> silent = new ArrayList<>();
+        responses.forEach((node, response) -> response.join().ifPresentOrElse(all::add, () -> silent.add(node)));
+        Permission describe = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
+        return new ScrubStatus(
+                all.stream().flatMap(one -> one.nodes().stream()).toList(),
+                all.stream()
+                        .flatMap(one -> one.damage().stream())
+                        .filter(range -> permissions.isAllowed(describe.on(range.topic())))
+                        .toList(),
+                silent,
+                skipped);
+    }
+
+    private CompletableFuture<Optional<ScrubStatus>> ask(int node, ScrubRequest request, int slot, int timeoutMs) {
+        return node == cluster.nodeId()
+                ? CompletableFuture.completedFuture(Optional.of(local.handle(request)))
+                : new ScrubPeers(cluster.peers()).ask(node, slot, extension(), request, timeoutMs);
+    }
+
+    /// One replica after the other, so that the later ones copy what the first has put into the gap.
+    private long skip(ScrubRequest.SkipDamage skip, List<Integer> silent) {
+        if (skip.firstOffset() < 0 || skip.lastOffset() < skip.firstOffset() || skip.lastOffset() == Long.MAX_VALUE)
+            throw new InvalidRequestException(
+                    "Offsets " + skip.firstOffset() + " to " + skip.lastOffset() + " are not a valid range.");
+        List<Integer> replicas = cluster.metadata()
+                .image()
+                .topic(skip.topic())
+                .filter(topic -> skip.partition() >= 0
+                        && skip.partition() < topic.partitions().size())
+                .map(topic -> topic.partitions().get(skip.partition()).replicas())
+                .orElseThrow(() -> new UnknownTopicOrPartitionException(
+                        "There is no partition " + skip.partition() + " of topic " + skip.topic() + "."));
+        for (int node : replicas) {
+            if (silent.contains(node) && !skip.force())
+                throw new InvalidRequestException(
+                        "Node " + node + " does not respond, and may have these records. Start it, or use --force.");
+        }
+        long skipped = 0;
+        for (int node : replicas) {
+            if (silent.contains(node)) continue;
+            ScrubStatus status = ask(node, skip, SKIP_SLOT, SKIP_MS)
+                    .join()
+                    .orElseThrow(() -> new TimeoutException("Node " + node + " did not finish the skip. Try again."));
+            skipped = Math.max(skipped, status.skippedOffsets());
+        }
+        return skipped;
+    }
+
+    @Override
+    public List<AdminChange> changes(ScrubRequest request, short errorCode) {
+        return switch (request) {
+            case ScrubRequest.DescribeScrub _ -> List.of();
+            case ScrubRequest.StartScrub _ -> List.of(AdminChange.of("scrub started", errorCode));
+            case ScrubRequest.SkipDamage skip ->
+                List.of(AdminChange.of("damaged records skipped", errorCode)
+                        .with("topic", skip.topic())
+                        .with("partition", skip.partition())
+                        .with("firstOffset", skip.firstOffset())
+                        .with("lastOffset", skip.lastOffset()));
+        };
+    }
+}

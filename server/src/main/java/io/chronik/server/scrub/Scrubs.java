@@ -1,0 +1,68 @@
+package io.chronik.server.scrub;
+
+import io.chronik.admin.scrub.ScrubRequest;
+import io.chronik.base.Lazy;
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.server.config.DynamicLong;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.repair.Repairs;
+import java.util.concurrent.TimeUnit;
+
+/// Connects the scrubber to a node. Nothing else of this package is loaded during a start.
+public final class Scrubs {
+    private static final long CHECK_MS = 5_000;
+
+    private Scrubs() {}
+
+    public static void install(ClusterContext cluster, Repairs repairs) {
+        NodeContext node = cluster.node();
+        long startNs = System.nanoTime();
+        Lazy<LocalScrubs> local = new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, startNs), repairs));
+        Extensions.serve(cluster, ScrubRequest.TAG, () -> new ScrubService(cluster, local.get()));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        ScrubRequest.TAG,
+                        request -> Thread.startVirtualThread(
+                                () -> Extensions.respond(request, ScrubRequest.EXTENSION, local.get()::handle)));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        ReplicaComparison.TAG,
+                        request -> node.lanes()
+                                .diskReaders()
+                                .execute(() -> Extensions.respond(
+                                        request, ReplicaComparison.EXTENSION, comparison(cluster)::respond)));
+        node.health().add(() -> local.get().findings());
+        node.metrics()
+                .register(families -> ScrubMetrics.collect(families, local.get().scrubber(), repairs.status()));
+        node.lanes().every(CHECK_MS, () -> {
+            if (hasOpenedReplicas(cluster)) local.get().scrubber().startIfDue();
+        });
+        node.lifecycle().onStop((AutoCloseable)
+                () -> local.ifBuilt().ifPresent(built -> built.scrubber().close()));
+    }
+
+    private static boolean hasOpenedReplicas(ClusterContext cluster) {
+        return !cluster.replicas().all().isEmpty()
+                && cluster.replicas().settled().isDone();
+    }
+
+    private static Scrubber scrubber(ClusterContext cluster, long startNs) {
+        NodeConfig config = cluster.node().config();
+        return new Scrubber(
+                new CheckpointFile(new FileDisk(), config.storage().directory().resolve("scrub-progress")),
+                new Scrubber.Settings(
+                        new DynamicLong("chronik.scrub.interval.ms", cluster.metadata()::image, config),
+                        new DynamicLong("chronik.scrub.bytes.per.second", cluster.metadata()::image, config)),
+                cluster.replicas().wallClock()::nowMs,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
+                from -> new ScrubPass(cluster.nodeId(), cluster.replicas(), comparison(cluster), from));
+    }
+
+    private static ReplicaComparison comparison(ClusterContext cluster) {
+        return new ReplicaComparison(cluster.nodeId(), cluster.replicas(), new ScrubPeers(cluster.peers()));
+    }
+}
