@@ -266,6 +266,8 @@ public final class SimulatedDisk implements Disk {
 
     /// Removes a name at rest.
     public void remove(Path path) {
+        if (nameChanges.stream().flatMap(change -> change.moves.stream()).anyMatch(move -> path.equals(move.added)))
+            makeDurable(nameChanges);
         names.remove(path);
         durableNames.remove(path);
         durableSegmentsVersion++;

@@ -1,5 +1,6 @@
 package io.chronik.simulator.machine;
 
+import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
@@ -29,8 +30,10 @@ public final class BadMachine {
     public void start() {
         // Disk contents
         add(LostTail.NAME, LostTail::new);
+        FileDamage.addTo(this);
 
         if (!faults.isEmpty()) losingNode = node().id();
+        add(CompactedTopic.NAME, CompactedTopic::new);
 
         // Disk behaviour and network
         Outages.addTo(this);
@@ -66,6 +69,14 @@ public final class BadMachine {
     /// Whether the disk of `node` may lack what it has synced.
     public boolean mayLoseData(int node) {
         return node == losingNode;
+    }
+
+    /// Whether another machine has everything that the partition commits.
+    boolean hasSecondCopy(int index) {
+        PartitionImage state = cluster.topics().partition(cluster.image(), index);
+        return cluster.topics().minInSync(cluster.image(), index) > 1
+                && state.candidates().size() > 1
+                && !state.moving();
     }
 
     public SimulatedNode node() {

@@ -1,7 +1,6 @@
 package io.chronik.simulator.machine;
 
 import io.chronik.log.SimulatedDisk;
-import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
@@ -28,16 +27,9 @@ record LostTail(BadMachine machine, SeededRandom chance) implements MachineFault
             cluster.time().afterMs(chance.between(1, node.id() == machine.node().id() ? 30 : 250), node::start);
         }
         for (int index = 0; index < cluster.topics().count(); index++) {
-            if (hasSecondCopy(cluster, index))
+            if (machine.hasSecondCopy(index))
                 loseTail(machine.node().disk(), machine.node().directory(index));
         }
-    }
-
-    private boolean hasSecondCopy(Cluster cluster, int index) {
-        PartitionImage state = cluster.topics().partition(cluster.image(), index);
-        return cluster.topics().minInSync(cluster.image(), index) > 1
-                && state.candidates().size() > 1
-                && !state.moving();
     }
 
     private void loseTail(SimulatedDisk disk, Path directory) {

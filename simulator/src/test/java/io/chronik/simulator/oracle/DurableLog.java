@@ -17,19 +17,25 @@ final class DurableLog {
         final byte[] bytes;
         final List<Batch> batches = new ArrayList<>();
 
-        Segment(byte[] bytes) {
+        Segment(byte[] bytes, boolean mayBeDamaged) {
             this.bytes = bytes;
-            var _ = Batch.parse(bytes, 0, 0, batches);
+            // Damage below the log start offset is not repaired.
+            for (int at = 0; at < bytes.length; at++) {
+                at = Batch.parse(bytes, at, 0, batches);
+                if (!mayBeDamaged) break;
+            }
         }
     }
 
     private final SimulatedDisk disk;
     private final Path directory;
+    private final boolean mayBeDamaged;
     private final Map<Path, Segment> segments = new TreeMap<>();
     private final NavigableMap<Long, Path> names = new TreeMap<>();
     private long namesVersion = -1;
 
-    DurableLog(SimulatedDisk disk, Path directory) {
+    DurableLog(SimulatedDisk disk, Path directory, boolean mayBeDamaged) {
+        this.mayBeDamaged = mayBeDamaged;
         this.disk = disk;
         this.directory = directory;
     }
@@ -88,7 +94,7 @@ final class DurableLog {
         byte[] bytes = disk.durable(path);
         Segment known = segments.get(path);
         if (known != null && known.bytes == bytes) return known.batches;
-        Segment parsed = new Segment(bytes);
+        Segment parsed = new Segment(bytes, mayBeDamaged);
         segments.put(path, parsed);
         return parsed.batches;
     }

@@ -3,6 +3,8 @@ package io.chronik.simulator.oracle;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// - O6: a follower durably holds everything below its fetch offset.
 /// - O7: an acknowledged record is in the log once, in its producer's order, at the acknowledged offset.
 /// - O8: a leader never reports an end offset below what an earlier leader committed.
+/// - O9: a replica serves every offset or reports it as damaged, except what compaction may remove.
 /// - U1: a restored partition has a new leader epoch, and an ISR from the old one that has all committed data.
 /// - M1: nodes that have applied the same amount of metadata have the same image.
 /// - M2: no request from a node makes the controller fail.
@@ -60,6 +63,13 @@ public final class Oracle {
     private final class OfPartition {
         final int index;
         final CommittedLog committed = new CommittedLog();
+        final AppendedBatches onBadMachine = new AppendedBatches();
+
+        @Nullable
+        CompactedRecords compacted;
+        /// Below it, some replica may have rewritten or removed batches.
+        long compactedOffset;
+
         final TreeMap<Integer, String> leaders = new TreeMap<>();
         final Map<Integer, DurableLog> disks = new TreeMap<>();
 
@@ -75,12 +85,18 @@ public final class Oracle {
             this.index = index;
         }
 
+        boolean mayBeGone(Batch batch) {
+            return batch.endOffset() <= Math.max(startOffset, compactedOffset);
+        }
+
         DurableLog on(int node) {
             DurableLog known = disks.get(node);
             if (known != null
                     && known.isAt(cluster.node(node).disk(), cluster.node(node).directory(index))) return known;
-            DurableLog log =
-                    new DurableLog(cluster.node(node).disk(), cluster.node(node).directory(index));
+            DurableLog log = new DurableLog(
+                    cluster.node(node).disk(),
+                    cluster.node(node).directory(index),
+                    cluster.badMachine().mayLoseData(node));
             disks.put(node, log);
             return log;
         }
@@ -98,6 +114,14 @@ public final class Oracle {
     /// From now on, an unclean election ends the checks of its partition and those of transactions.
     public void allowUncleanElections() {
         allowsUnclean = true;
+    }
+
+    public void expectCompaction(int partition) {
+        of(partition).compacted = new CompactedRecords();
+    }
+
+    public void onCompacting(int partition, long endOffset) {
+        of(partition).compactedOffset = Math.max(of(partition).compactedOffset, endOffset);
     }
 
     private OfPartition of(int partition) {
@@ -143,6 +167,12 @@ public final class Oracle {
     public void afterEvent(Replica replica) {
         PartitionView view = replica.partition().view();
         OfPartition partition = of(replica.partitionIndex());
+        check(
+                !view.log().damaged()
+                        || cluster.badMachine().mayLoseData(replica.node().id()),
+                "O9: %s reports %s on a sound disk",
+                replica,
+                view.log().damage());
         if (partition.isUnclean) return;
         if (view.leading()) {
             String self = replica.node().id() + "/" + replica.incarnation();
@@ -154,6 +184,7 @@ public final class Oracle {
                     view.leaderEpoch(),
                     other);
         }
+        if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
         checkLatest(replica, partition, view);
         partition.startOffset = Math.max(partition.startOffset, view.log().startOffset());
         String process = replica.node().id() + "/" + replica.incarnation();
@@ -183,13 +214,19 @@ public final class Oracle {
     private void onHighWatermark(Replica replica, OfPartition partition, PartitionView view, long before) {
         if (view.highWatermark() > partition.committed.endOffset()) {
             check(view.leading(), "O2: %s knows high watermark %d, and no leader does", replica, view.highWatermark());
-            List<Batch> added = read(view.log(), partition.committed.endOffset(), view.highWatermark());
-            for (Batch batch : added) {
-                partition.committed.add(batch);
-                if (hasTransactions()) transactions.onCommitted(partition.index, batch, view.log());
+            List<Batch> added = new ArrayList<>();
+            while (partition.committed.endOffset() < view.highWatermark()) {
+                MemoryRecords records = partition.onBadMachine.at(view.log(), partition.committed.endOffset());
+                check(
+                        Batch.parse(records.buffer().array(), 0, 0, added) > 0,
+                        "O2: %s serves no valid batch at %d",
+                        replica,
+                        partition.committed.endOffset());
+                partition.committed.add(added.getLast());
+                if (hasTransactions()) transactions.onCommitted(partition.index, added.getLast(), records);
+                if (partition.compacted != null) partition.compacted.onCommitted(records.firstBatch());
                 for (BatchListener listener : batchListeners)
-                    listener.onCommitted(
-                            partition.index, records(view.log(), batch).firstBatch());
+                    listener.onCommitted(partition.index, records.firstBatch());
             }
             check(
                     partition.committed.endOffset() == view.highWatermark(),
@@ -201,13 +238,32 @@ public final class Oracle {
             for (Batch batch : added) checkCopies(partition, state, batch, "committed by " + replica);
         }
         long from = Math.max(before, view.log().startOffset());
-        List<Batch> own = read(view.log(), from, view.highWatermark());
-        int at = partition.committed.indexFrom(
-                own.isEmpty() ? from : own.getFirst().baseOffset());
-        for (Batch batch : own) {
-            Batch committed = partition.committed.all().get(at++);
+        checkServed(replica, partition, view.log(), from, view.highWatermark());
+    }
+
+    private static void checkServed(Replica replica, OfPartition partition, LogView log, long from, long to) {
+        long next = Math.max(from, partition.compactedOffset);
+        for (Batch batch : read(log, next, to)) {
+            int at = partition.committed.indexFrom(batch.baseOffset());
+            Batch committed = partition
+                    .committed
+                    .all()
+                    .get(Math.min(at, partition.committed.all().size() - 1));
             check(batch.equals(committed), "O3: %s has %s where %s is committed", replica, batch, committed);
+            check(
+                    partition.committed.indexFrom(afterDamage(log, next)) >= at,
+                    "O9: %s goes on from %d with %s",
+                    replica,
+                    next,
+                    batch);
+            next = batch.endOffset();
         }
+    }
+
+    private static long afterDamage(LogView log, long offset) {
+        long next = offset;
+        for (DamagedRange range : log.damage()) if (range.contains(next)) next = range.toOffset();
+        return next;
     }
 
     /// Every member of the in-sync set holds `batches`, as far as they were not deleted.
@@ -215,7 +271,7 @@ public final class Oracle {
         for (int member : state.isr()) {
             if (cluster.badMachine().mayLoseData(member)) continue;
             for (Batch batch : batches) {
-                if (batch.endOffset() <= partition.startOffset) continue;
+                if (partition.mayBeGone(batch)) continue;
                 Batch held = partition.on(member).at(batch.baseOffset());
                 check(
                         batch.equals(held) || cluster.faults().journal(),
@@ -282,7 +338,7 @@ public final class Oracle {
         int end = partition.committed.indexFrom(position.fetchOffset());
         int begin = Math.max(0, end - 3);
         for (Batch batch : committed.subList(begin, end)) {
-            if (batch.endOffset() <= partition.startOffset || batch.endOffset() <= position.logStartOffset()) continue;
+            if (partition.mayBeGone(batch) || batch.endOffset() <= position.logStartOffset()) continue;
             PartitionImage state = state(partition);
             if (!state.isr().contains(node) || cluster.badMachine().mayLoseData(node)) return;
             check(
@@ -318,13 +374,13 @@ public final class Oracle {
                 baseOffset,
                 leader,
                 batch);
-        if (batch.endOffset() <= partition.startOffset) return;
+        if (partition.mayBeGone(batch)) return;
         checkCopies(partition, state, batch, "acknowledged by " + leader);
         checkInSync(partition, state, List.of(batch), "acknowledgement by " + leader);
     }
 
     private void checkCopies(OfPartition partition, PartitionImage state, Batch batch, String why) {
-        if (batch.endOffset() <= partition.startOffset || cluster.faults().journal()) return;
+        if (partition.mayBeGone(batch) || cluster.faults().journal()) return;
         int copies = 0;
         for (SimulatedNode node : cluster.nodes()) {
             // A disk that is gone has perhaps held it.
@@ -400,6 +456,7 @@ public final class Oracle {
                     .flatMap(running -> running.replica(partition.index))
                     .orElseThrow(() -> new SimulationFailure("no replica on node " + member + " of " + state));
             LogView log = replica.partition().view().log();
+            List<Batch> all = read(log, log.startOffset(), log.endOffset());
             check(!log.damaged(), "%s is damaged: %s", replica, log.damage());
             check(
                     replica.partition().view().highWatermark() == log.endOffset(),
@@ -415,12 +472,9 @@ public final class Oracle {
                     replica,
                     log.endOffset(),
                     partition.committed.endOffset());
-            List<Batch> all = read(log, log.startOffset(), log.endOffset());
-            int at = partition.committed.indexFrom(
-                    all.isEmpty() ? 0 : all.getFirst().baseOffset());
+            checkServed(replica, partition, log, log.startOffset(), log.endOffset());
+            if (partition.compacted != null) partition.compacted.check(replica, log);
             for (Batch batch : all) {
-                Batch committed = partition.committed.all().get(at++);
-                check(batch.equals(committed), "%s has %s where %s is committed", replica, batch, committed);
                 check(
                         partition.on(member).holds(batch) || cluster.faults().journal(),
                         "%s does not hold %s durably",
@@ -459,13 +513,18 @@ public final class Oracle {
 
     /// The records of `batch`, as they are in `log`.
     static MemoryRecords records(LogView log, Batch batch) {
-        try (LogSlice slice = log.read(batch.baseOffset(), batch.endOffset(), 1, true)) {
+        return records(log, Math.max(log.startOffset(), batch.baseOffset()));
+    }
+
+    static MemoryRecords records(LogView log, long offset) {
+        try (LogSlice slice = log.read(offset, Long.MAX_VALUE, 1, true)) {
             return MemoryRecords.readableRecords(slice.copy());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /// Steps over what the log reports as damaged.
     static List<Batch> read(LogView log, long from, long to) {
         List<Batch> batches = new ArrayList<>();
         long next = from;
@@ -476,6 +535,9 @@ public final class Oracle {
                 int end = Batch.parse(bytes, 0, 0, batches);
                 check(end == bytes.length, "bytes between batches at %d", next);
                 next = batches.getLast().endOffset();
+            } catch (LogDamaged reported) {
+                if (afterDamage(log, next) == next) throw reported;
+                next = afterDamage(log, next);
             } catch (IOException | LogFailure e) {
                 throw new UncheckedIOException(new IOException("reading at " + next, e));
             }

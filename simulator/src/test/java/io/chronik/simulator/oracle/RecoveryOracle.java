@@ -43,7 +43,7 @@ public final class RecoveryOracle {
             Set<Batch> held = new HashSet<>();
             for (int id : survivors) {
                 DurableLog log =
-                        new DurableLog(old.node(id).disk(), old.node(id).directory(index));
+                        new DurableLog(old.node(id).disk(), old.node(id).directory(index), false);
                 old.oracle().committed(index).stream().filter(log::holds).forEach(held::add);
             }
             surviving.put(index, held);

@@ -2,6 +2,7 @@ package io.chronik.simulator.oracle;
 
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
@@ -103,9 +105,9 @@ final class TransactionOracle {
 
     // ---- What leaders have committed ----
 
-    void onCommitted(int index, Batch batch, LogView log) {
+    void onCommitted(int index, Batch batch, MemoryRecords records) {
         if (cluster.topics().isState(index)) {
-            for (RecordBatch each : Oracle.records(log, batch).batches()) each.forEach(this::onState);
+            for (RecordBatch each : records.batches()) each.forEach(this::onState);
             return;
         }
         switch (batch.kind()) {
@@ -220,6 +222,8 @@ final class TransactionOracle {
             for (Batch batch : Oracle.read(log, view.highWatermark(), Math.min(seen.inheritedEnd, log.endOffset()))) {
                 if (batch.endsTransaction()) endedHere.add(batch.producerId());
             }
+            if (log.damaged()) return; // The markers that it knows cannot be read back now.
+
             allowed = partition.transactions.stableEnd(log.startOffset(), view.highWatermark(), endedHere);
         }
         Oracle.check(
@@ -254,10 +258,17 @@ final class TransactionOracle {
         if (from >= to) return;
         PriorityQueue<AbortedTransaction> ahead =
                 new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        List<AbortedTransaction> told = log.aborted(from, to);
+        List<AbortedTransaction> told;
+        try {
+            told = log.aborted(from, to);
+        } catch (LogDamaged consumersWait) {
+            return;
+        }
         ahead.addAll(told);
         Set<Long> aborted = new HashSet<>();
         for (Batch batch : Oracle.read(log, from, to)) {
+            if (log.damage().stream()
+                    .anyMatch(range -> range.toOffset() > from && range.fromOffset() < batch.baseOffset())) return;
             while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset()) {
                 aborted.add(ahead.remove().producerId());
             }
