@@ -77,4 +77,8 @@ final class LogExtent {
     void onRepaired(SegmentRepair repair) {
         epochs = repair.corrected(epochs).from(startOffset);
     }
+
+    void skipTo(long newEndOffset) {
+        endOffset = newEndOffset;
+    }
 }

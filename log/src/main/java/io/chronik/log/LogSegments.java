@@ -10,6 +10,7 @@ import io.chronik.log.file.Tail;
 import io.chronik.log.file.Tails;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.BatchCursor;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.RollPolicy;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +186,20 @@ final class LogSegments {
         return added;
     }
 
+    /// Adds a sealed segment that lacks all of its offsets, [baseOffset, endOffset).
+    void addLost(long baseOffset, long endOffset, long nowMs) {
+        if (!all.isEmpty() && !rolled) roll();
+        Segment lost = new Segment(baseOffset, context.files().segmentFile(baseOffset), nowMs);
+        lost.open(new SegmentIndex(baseOffset));
+        lost.onUntimed(nowMs);
+        lost.skipTo(0, endOffset);
+        lost.seal();
+        keep(Stream.concat(all.stream().filter(segment -> segment.baseOffset() < baseOffset), Stream.of(lost))
+                .toList());
+        rolled = true;
+        context.damage().report(new DamagedRange(baseOffset, 0, 0, baseOffset, endOffset));
+    }
+
     private long sizeOfSealed() {
         return all.isEmpty() ? 0 : sizeOf(all.subList(0, all.size() - 1));
     }
@@ -325,33 +341,14 @@ final class LogSegments {
     }
 
     /// Durably truncates the segment's file before the batch that contains `newEndOffset`, and returns a new
-    /// segment for it. Damaged offsets below `newEndOffset` stay in the log, because they may be committed.
+    /// segment for it.
     private Segment shortened(Segment segment, long newEndOffset) throws IOException {
-        int position = 0;
-        long endOffset = segment.baseOffset();
-        boolean endsInHole = false;
-        try (BatchCursor cursor = context.files().cursor(segment, LeaderEpochHistory.EMPTY)) {
-            cursor.seek(indexes.of(segment).offsets().floorOffset(newEndOffset - 1));
-            while (endOffset < newEndOffset
-                    && cursor.next()
-                    && (cursor.hole() != null || cursor.nextOffset() <= newEndOffset)) {
-                position = cursor.nextPosition();
-                endOffset = Math.min(newEndOffset, cursor.nextOffset());
-                endsInHole = cursor.hole() != null;
-            }
-        }
-        Segment shorter = new Segment(segment.baseOffset(), segment.file(), segment.createdMs());
-        shorter.open(new SegmentIndex(segment.baseOffset()));
-        shorter.onNameDurable();
-        shorter.onUntimed(segment.untimedMs());
-        indexes.replay(segment, shorter, position);
-        shorter.skipTo(position, endOffset);
-        if (endsInHole) indexes.onSealed(shorter, shorter.seal());
+        Segment shorter = indexes.below(segment, newEndOffset);
         segment.onOutdated();
         indexes.onRemoved(segment);
         DiskFile file = segment.file().create();
         try {
-            file.truncate(position);
+            file.truncate(shorter.sizeBytes());
             segment.file().sync(context.services().failure());
         } finally {
             segment.file().release();

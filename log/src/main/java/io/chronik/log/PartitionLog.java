@@ -166,6 +166,13 @@ public interface PartitionLog extends AutoCloseable {
     /// [awaits repair][LogView#awaitsRepair], and the log rejects a leader's appends while some of that is unseen.
     void repairWith(Runnable listener);
 
+    /// Extends the log to `endOffset` with a damaged range, so that lost offsets are not assigned again. All of the
+    /// log must be durable.
+    void declareLostBelow(long endOffset, long nowMs);
+
+    /// Whether a failed truncation or swap keeps the log from taking appends until it is opened again. Any thread.
+    boolean isBroken();
+
     /// No source has the records of `ranges`. Replaces the result of the last call.
     void onNoIntactCopy(List<DamagedRange> ranges);
 

@@ -86,7 +86,7 @@ final class SegmentedLog implements PartitionLog {
     private long writtenBytes;
     private long lastAppendMs;
     private TimeOrder timeOrder = TimeOrder.UNKNOWN;
-    private @Nullable Throwable failed;
+    private volatile @Nullable Throwable failed;
     /// Null unless [#countIndexesIn] was called.
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
@@ -556,6 +556,21 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
+    public void declareLostBelow(long endOffset, long nowMs) {
+        if (endOffset <= extent.end()) return;
+        segments.addLost(extent.end(), endOffset, nowMs);
+        extent.skipTo(endOffset);
+        synced.restartAt(endOffset);
+        publish();
+        requestCheckpoint();
+    }
+
+    @Override
+    public boolean isBroken() {
+        return failed != null;
+    }
+
+    @Override
     public void onNoIntactCopy(List<DamagedRange> ranges) {
         context.damage().onNoIntactCopy(ranges);
     }
@@ -675,7 +690,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void close() {
         stopCounting();
-        boolean intact = failed == null && context.services().failure().get() == null;
+        boolean intact = context.services().failure().get() == null;
         if (synced.endOffset() < extent.end() && intact) onSynced(synced.syncNow(view));
         synced.release();
         context.directory().release();

@@ -43,7 +43,9 @@ final class SimulatedDirectWrites implements DirectWrites {
             long at = write.position();
             for (ByteBuffer piece : write.pieces()) {
                 long end = at + piece.remaining();
-                if (at % SECTOR_BYTES != 0 || end % SECTOR_BYTES != 0 || end > file.size()) {
+                if (at % SECTOR_BYTES != 0
+                        || end % SECTOR_BYTES != 0
+                        || (end > file.size() && !disk.wasReplaced(file.path()))) {
                     throw new AssertionError("a direct write of " + at + "-" + end + " in " + file.size() + " bytes");
                 }
                 faults.before(SimulatedDisk.Operation.WRITE_DIRECTLY, file.path());

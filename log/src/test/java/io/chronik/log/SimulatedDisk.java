@@ -30,6 +30,7 @@ public final class SimulatedDisk implements Disk {
     private final TreeMap<Path, Node> names = new TreeMap<>();
     private final TreeMap<Path, Node> durableNames = new TreeMap<>();
     private final List<NameChange> nameChanges = new ArrayList<>();
+    private final Set<Path> replaced = new HashSet<>();
     private final Set<Path> locks = new HashSet<>();
     private final Thread owner = Thread.currentThread();
     private volatile @Nullable String otherThread;
@@ -257,7 +258,13 @@ public final class SimulatedDisk implements Disk {
         return found;
     }
 
+    /// Whether a fault has changed the file, so that it need not have the size that its writer gave it.
+    boolean wasReplaced(Path path) {
+        return replaced.contains(path);
+    }
+
     public void replace(Path path, byte[] content) {
+        replaced.add(path);
         Node node = node(path);
         node.bytes = content.clone();
         node.durable = content.clone();

@@ -522,6 +522,11 @@ public final class Partition {
         replica.log.repairWith(listener);
     }
 
+    /// See [PartitionLog#isBroken]. Any thread.
+    public boolean isBroken() {
+        return replica.log.isBroken();
+    }
+
     /// Heals the checkpoints, and returns the damage that needs a copy. Empty if the replica is closed.
     public Optional<List<DamagedRange>> damageToRepair() {
         if (replica.isClosed()) return Optional.empty();

@@ -45,10 +45,9 @@ public record PartitionView(
         return remote.isServed() ? remote.reader().over(this) : log;
     }
 
-    /// Like [#whole()], but everything below `offset` comes from the object store.
-    public LogView remoteBelow(long offset) {
-        return new PartitionView(assignment, role, highWatermark, lso, servesLatest, log.from(offset), remote, tiered)
-                .whole();
+    /// This view without the local records below `offset`, so that a [RemotePart.Reader] downloads those.
+    public PartitionView localFrom(long offset) {
+        return new PartitionView(assignment, role, highWatermark, lso, servesLatest, log.from(offset), remote, tiered);
     }
 
     public long lastStableOffset() {

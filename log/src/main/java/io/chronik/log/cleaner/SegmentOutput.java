@@ -79,6 +79,7 @@ public final class SegmentOutput implements AutoCloseable {
     public Segment.Metadata finish() throws IOException {
         flush();
         file.sync();
+        file.read(pending.limit(1), 0); // Fails on a disk that reads nothing.
         segment.seal();
         Segment.Metadata metadata = segment.metadata();
         files.indexes().files().writeCleaned(segment.baseOffset(), index, metadata.index());

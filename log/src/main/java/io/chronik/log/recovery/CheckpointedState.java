@@ -35,11 +35,12 @@ final class CheckpointedState {
     /// The state from the last clean shutdown, if it is newer than the log's own checkpoint.
     private final @Nullable ClosedLog closed;
 
-    private CheckpointedState(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) throws IOException {
+    private CheckpointedState(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) {
         this.files = files;
         this.names = names;
         boolean mayBeThere = names.contains(LogCheckpoint.FILE) || names.contains(LogCheckpoint.UNSYNCED_FILE);
-        this.written = mayBeThere ? LogCheckpoint.read(files.disk(), files.directory()) : Optional.empty();
+        this.written =
+                mayBeThere ? ifReadable(() -> LogCheckpoint.read(files.disk(), files.directory())) : Optional.empty();
         long writtenPoint = written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
         this.closed = ofCleanStop
                 .filter(log -> log.checkpoint().recoveryPoint() > writtenPoint)
@@ -116,20 +117,32 @@ final class CheckpointedState {
                 : JournalGap.NONE;
     }
 
-    Optional<ProducerSnapshot> producers() throws IOException {
+    Optional<ProducerSnapshot> producers() {
         if (closed != null) {
             return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
         }
         if (!names.contains(ProducerSnapshot.FILE)) return Optional.empty();
-        return ProducerSnapshot.read(files.disk(), files.directory());
+        return ifReadable(() -> ProducerSnapshot.read(files.disk(), files.directory()));
     }
 
-    Optional<LeaderEpochHistory> epochs() throws IOException {
+    Optional<LeaderEpochHistory> epochs() {
         if (closed != null) return Optional.of(closed.epochs());
         return names.contains(OffsetCheckpoints.LEADER_EPOCHS)
-                ? OffsetCheckpoints.of(files)
-                        .readEpochs()
+                ? ifReadable(OffsetCheckpoints.of(files)::readEpochs)
                         .filter(epochs -> written.isEmpty() || written.get().isCoveredBy(epochs))
                 : Optional.empty();
+    }
+
+    private interface Read<T> {
+        Optional<T> run() throws IOException;
+    }
+
+    /// A bad sector in a file that can be rebuilt must not keep the log closed.
+    private static <T> Optional<T> ifReadable(Read<T> read) {
+        try {
+            return read.run();
+        } catch (IOException rebuilt) {
+            return Optional.empty();
+        }
     }
 }

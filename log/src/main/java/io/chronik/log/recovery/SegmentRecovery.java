@@ -267,7 +267,8 @@ final class SegmentRecovery {
                     segment,
                     scanner,
                     new SegmentScan.Start(from, expectedOffset, lastEpoch),
-                    new SegmentScan.Rules(gapsAllowed, mayBeUnsynced ? durableOffset : Long.MAX_VALUE, limitOffset));
+                    new SegmentScan.Rules(
+                            gapsAllowed, mayBeUnsynced ? durableOffset : Long.MAX_VALUE, limitOffset, limitEpoch()));
             scan.run((buffer, at, position) -> {
                 segment.onAppended(buffer, at, position, settings.segment().indexIntervalBytes());
                 if (BatchHeader.maxTimestamp(buffer, at) < 0) segment.onUntimed(modifiedMs);
@@ -278,6 +279,14 @@ final class SegmentRecovery {
             return settleTail(file, scanner, scan, segment, mayBeUnsynced && expectedOffset >= durableOffset, last);
         } finally {
             segment.file().release();
+        }
+    }
+
+    private int limitEpoch() throws IOException {
+        if (limitOffset == Long.MAX_VALUE) return Integer.MAX_VALUE;
+        try (Disk.DiskFile next = disk.openToRead(files.directory().file(limitOffset, PartitionDirectory.LOG_SUFFIX));
+                BatchScanner scanner = new BatchScanner(next::read, (int) next.size())) {
+            return scanner.batchAt(0) ? scanner.leaderEpoch() : Integer.MAX_VALUE;
         }
     }
 

@@ -42,7 +42,8 @@ final class SegmentScan {
     /// @param compacted whether the log is known to have gaps; in any other, what follows a gap must confirm it
     /// @param unsyncedOffset from here on the data may never have been durable, so a hole can be a lost write
     /// @param limitOffset where the next segment begins
-    record Rules(boolean compacted, long unsyncedOffset, long limitOffset) {}
+    /// @param limitEpoch the leader epoch of its first batch
+    record Rules(boolean compacted, long unsyncedOffset, long limitOffset, int limitEpoch) {}
 
     record Start(int position, long offset, int epoch) {}
 
@@ -88,6 +89,7 @@ final class SegmentScan {
         if (!gap && epoch <= lastEpoch) return true;
         long nextOffset = scanner.nextOffset();
         if (!continuesAt(at + scanner.sizeBytes()) || scanner.baseOffset() == expectedOffset) {
+            if (epoch > rules.limitEpoch && rules.limitEpoch >= lastEpoch) return false;
             return !gap || rules.compacted || nextOffset == rules.limitOffset;
         }
         return (!gap || scanner.baseOffset() >= nextOffset) && scanner.leaderEpoch() >= epoch;

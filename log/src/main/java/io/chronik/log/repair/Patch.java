@@ -3,6 +3,7 @@ package io.chronik.log.repair;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.DamagedRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,6 +28,17 @@ public record Patch(long fromOffset, long toOffset, ByteBuffer batches) {
         if (!batches.hasRemaining()) return new Patch(fromOffset, fromOffset, batches);
         long endOffset = BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1;
         return new Patch(fromOffset, Math.clamp(endOffset, fromOffset, limitOffset), batches.slice());
+    }
+
+    /// With the whole of its first and last batch, as far as they are in `range`. The log start offset of a
+    /// source can be inside a batch.
+    Patch widenedWithin(DamagedRange range) {
+        if (!batches.hasRemaining()) return this;
+        long endOffset = BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1;
+        return new Patch(
+                Math.clamp(BatchHeader.baseOffset(batches, 0), range.fromOffset(), fromOffset),
+                Math.clamp(endOffset, toOffset, range.toOffset()),
+                batches);
     }
 
     public boolean isEmpty() {

@@ -14,6 +14,8 @@ import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +89,8 @@ public final class SegmentRepair implements AutoCloseable {
     }
 
     /// Patches must ascend, and lie within [#ranges()].
-    public void add(Patch patch) throws IOException {
+    public void add(Patch wanted) throws IOException {
+        Patch patch = wanted.widenedWithin(rangeAt(wanted.fromOffset()));
         List<ByteBuffer> batches = patch.split();
         // A lost first segment may have begun below the log start offset.
         boolean isFirst = index == 0 && !batches.isEmpty() && BatchHeader.recordCount(batches.getFirst(), 0) > 0;
@@ -107,19 +110,33 @@ public final class SegmentRepair implements AutoCloseable {
         }
         if (!found.starts().isEmpty())
             epochs.add(new Epochs(found, found.starts().getFirst().startOffset(), patch.toOffset()));
-        doneOffset = patch.toOffset();
+        doneOffset = Math.max(doneOffset, patch.toOffset());
+    }
+
+    public DamagedRange rangeAt(long offset) {
+        return ranges.stream()
+                .filter(range -> range.contains(offset))
+                .findFirst()
+                .orElseThrow();
     }
 
     private SegmentOutput output(long firstOffset) throws IOException {
-        if (output == null)
-            output = new SegmentOutput(
-                    log.files(), Math.min(firstOffset, source.baseOffset()), List.of(source), settings);
+        if (source.isOutdated())
+            throw new NoSuchFileException(source.file().path().toString());
+        if (output != null) return output;
+        Path partitions = log.files().directory().path().resolveSibling("");
+        // With room to spare, so that appends do not find the disk full.
+        if (log.files().disk().usableBytes(partitions) < 2L * source.sizeBytes()) {
+            throw new IOException(
+                    "the disk has no room for a copy of " + source.file().path());
+        }
+        output = new SegmentOutput(log.files(), Math.min(firstOffset, source.baseOffset()), List.of(source), settings);
         return output;
     }
 
     private void copyBelow(long endOffset, SegmentOutput out) throws IOException {
         if (cursor == null) cursor = log.cursor(index);
-        while (doneOffset < endOffset) {
+        while (doneOffset < endOffset && !source.isOutdated()) {
             if (cursor.nextOffset() <= doneOffset && !cursor.nextFrom(doneOffset))
                 throw new IOException("the segment ends early");
             DamagedRange hole = cursor.hole();
@@ -163,6 +180,7 @@ public final class SegmentRepair implements AutoCloseable {
         SegmentOutput out = output(Long.MAX_VALUE);
         long endOffset = source.nextOffset();
         copyBelow(endOffset, out);
+        if (source.isOutdated()) return;
         // The other replica's segments end elsewhere, so its compaction need not have kept this one's last batch.
         if (out.segment().nextOffset() < endOffset) {
             out.add(GapBatch.of(

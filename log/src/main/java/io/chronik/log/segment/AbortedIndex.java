@@ -108,4 +108,9 @@ public final class AbortedIndex {
         }
         return found;
     }
+
+    AbortedIndex below(long offset) {
+        int kept = firstEndingAt(offset, entries, count);
+        return new AbortedIndex(Arrays.copyOf(entries, kept * LONGS), kept);
+    }
 }

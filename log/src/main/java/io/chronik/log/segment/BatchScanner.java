@@ -34,7 +34,7 @@ public final class BatchScanner implements AutoCloseable {
 
     /// Whether the disk has failed to read something at or after `position`.
     public boolean isUnreadableFrom(int position) {
-        return window.unreadableEnd() > position;
+        return window.isUnreadable(position, end);
     }
 
     /// Whether there is a plausible header at `position` whose batch ends within the file.
@@ -59,7 +59,8 @@ public final class BatchScanner implements AutoCloseable {
             at += piece.remaining();
             crc.update(piece);
         }
-        return (int) crc.getValue() == header.getInt(BatchHeader.CRC_AT);
+        return (int) crc.getValue() == header.getInt(BatchHeader.CRC_AT)
+                && !window.isUnreadable(position, position + sizeBytes());
     }
 
     /// The header that was checked last, at index 0. A transaction marker is there completely.

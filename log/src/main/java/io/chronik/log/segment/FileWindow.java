@@ -4,11 +4,12 @@ import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.concurrent.LinkedBlockingDeque;
 
 /// A part of a file in a pooled buffer, which is small enough to stay in the CPU cache. Bytes that the file lacks
-/// or the disk cannot read appear as zeros, so they fail the same checks as any other damage. Not thread-safe.
+/// or the disk cannot read appear as zeros, and [#isUnreadable] tells them from real ones. Not thread-safe.
 public final class FileWindow implements AutoCloseable {
     private static final int BYTES = 256 << 10;
 
@@ -33,8 +34,12 @@ public final class FileWindow implements AutoCloseable {
 
     private long wantedEnd = Long.MAX_VALUE;
 
-    /// The end of the last page that the disk could not read.
-    private int unreadableEnd;
+    private final BitSet unreadablePages = new BitSet(0);
+
+    /// Where a read has found the file to end.
+    private int fileEnd = Integer.MAX_VALUE;
+
+    private boolean closed;
 
     FileWindow(Source source, int end) {
         this.source = source;
@@ -48,8 +53,10 @@ public final class FileWindow implements AutoCloseable {
         wantedEnd = position;
     }
 
-    int unreadableEnd() {
-        return unreadableEnd;
+    /// Whether any of [from, to) was asked for and could not be read.
+    boolean isUnreadable(int from, int to) {
+        int page = unreadablePages.nextSetBit(from / Disk.PAGE_BYTES);
+        return to > fileEnd || (page >= 0 && page * Disk.PAGE_BYTES < to);
     }
 
     ByteBuffer bytes() {
@@ -88,18 +95,20 @@ public final class FileWindow implements AutoCloseable {
                 throw notTheDisk;
             } catch (IOException unreadable) {
                 bytes.put(at, ZEROS, 0, count);
-                unreadableEnd = Math.max(unreadableEnd, start + at + count);
+                unreadablePages.set((start + at) / Disk.PAGE_BYTES);
             }
         }
     }
 
     private void read(ByteBuffer target, int position) throws IOException {
-        source.read(target, position);
+        int count = source.read(target, position);
+        if (target.hasRemaining()) fileEnd = Math.min(fileEnd, position + count);
         while (target.hasRemaining()) target.put(ZEROS, 0, Math.min(ZEROS.length, target.remaining()));
     }
 
     @Override
     public void close() {
-        SPARE.offerFirst(bytes);
+        if (!closed) SPARE.offerFirst(bytes);
+        closed = true;
     }
 }

@@ -108,4 +108,9 @@ public final class OffsetIndex {
         int position = floorPosition(offset);
         return position == 0 ? baseOffset : lastOffsetOf(entryFrom(position));
     }
+
+    OffsetIndex below(int position) {
+        int kept = entryFrom(position);
+        return new OffsetIndex(baseOffset, Arrays.copyOf(entries, kept), kept);
+    }
 }

@@ -169,17 +169,20 @@ public final class Segment implements SegmentInfo {
         long lastOffset = BatchHeader.lastOffset(buffer, at);
         long timestamp = BatchHeader.maxTimestamp(buffer, at);
         if (position == 0) firstTimestamp = timestamp;
-        if (timestamp > maxTimestamp) {
-            maxTimestamp = timestamp;
-            maxTimestampOffset = lastOffset;
-        }
+
         SegmentIndex growing = index;
         // Next to a gap, a changed base offset could still ascend. The index pins the batches on both sides.
         boolean pins = growing != null
                 && BatchHeader.baseOffset(buffer, at) > nextOffset
                 && growing.offsets().count() < MAX_GAP_ENTRIES;
-        if (growing != null && pins && unindexedPosition >= 0)
+        if (growing != null && pins && unindexedPosition >= 0) {
             growing.offsets().append(nextOffset - 1, unindexedPosition);
+            growing.times().append(maxTimestamp, maxTimestampOffset);
+        }
+        if (timestamp > maxTimestamp) {
+            maxTimestamp = timestamp;
+            maxTimestampOffset = lastOffset;
+        }
         unindexedPosition = position;
         if (growing != null && (pins || bytesSinceIndexed > indexIntervalBytes)) {
             unindexedPosition = -1;
@@ -195,6 +198,25 @@ public final class Segment implements SegmentInfo {
         bytesSinceIndexed += size;
         sizeBytes = position + size;
         nextOffset = lastOffset + 1;
+    }
+
+    /// An active segment over the same file, which ends before the batch at `cursor` and expects that one next. The
+    /// batch must be the first, or be in `known`, this segment's index.
+    public Segment before(BatchCursor cursor, SegmentIndex known) {
+        Segment prefix = new Segment(baseOffset, file, createdMs);
+        prefix.untimedMs = untimedMs;
+        prefix.nameDurable = true;
+        prefix.open(new SegmentIndex(baseOffset));
+        if (cursor.position() == 0) return prefix;
+        TimeIndex times = known.times().below(cursor.nextOffset());
+        prefix.open(new SegmentIndex(
+                known.offsets().below(cursor.position()), times, known.aborted().below(cursor.baseOffset())));
+        prefix.skipTo(cursor.position(), cursor.baseOffset());
+        prefix.firstTimestamp = firstTimestamp;
+        prefix.maxTimestamp = times.lastTimestamp();
+        prefix.maxTimestampOffset = times.floorOffset(prefix.maxTimestamp);
+        prefix.bytesSinceIndexed = Integer.MAX_VALUE;
+        return prefix;
     }
 
     /// Like [#onAppended], for a batch that has just been written at the end of the file.

@@ -60,7 +60,7 @@ public final class SegmentIndexes {
             Optional<SegmentIndex> stored = files.read(segment.baseOffset(), seal);
             if (stored.isPresent()) return stored.get();
         }
-        SegmentIndex rebuilt = rebuild(segment, segment.sizeBytes());
+        SegmentIndex rebuilt = rebuild(segment);
         LOG.atInfo()
                 .addKeyValue("segment", segment.file().path())
                 .addKeyValue("entries", rebuilt.offsets().count())
@@ -92,23 +92,37 @@ public final class SegmentIndexes {
         }
     }
 
-    /// Builds an index from the headers of the batches before position `end`.
-    SegmentIndex rebuild(Segment segment, int end) throws IOException {
+    private SegmentIndex rebuild(Segment segment) throws IOException {
         Segment copy = new Segment(segment.baseOffset(), segment.file(), 0);
-        SegmentIndex index = new SegmentIndex(segment.baseOffset());
-        copy.open(index);
-        replay(segment, copy, end);
-        if (end == segment.sizeBytes() && !segment.isOpen()) copy.seal();
-        return index;
+        copy.open(new SegmentIndex(segment.baseOffset()));
+        try (BatchCursor cursor =
+                BatchCursor.open(BatchCursor.Expected.of(segment, null, LeaderEpochHistory.EMPTY), damage)) {
+            while (cursor.nextToReplay(0)) copy.onAppended(cursor.header(), 0, cursor.position(), indexIntervalBytes);
+        }
+        return copy.seal();
     }
 
-    /// Applies the batches of `source` before position `end` to `target`, an empty segment over the same file.
-    public void replay(Segment source, Segment target, int end) throws IOException {
-        var expected = BatchCursor.Expected.of(source, inMemory(source).orElse(null), LeaderEpochHistory.EMPTY);
-        try (BatchCursor cursor = BatchCursor.open(expected, damage)) {
-            while (cursor.nextPosition() < end && cursor.nextToReplay(0) && cursor.position() < end) {
-                target.onAppended(cursor.header(), 0, cursor.position(), indexIntervalBytes);
+    /// What is left of `segment` without the batches that end above `endOffset`. Damaged offsets below it stay,
+    /// because they may be committed. It reads only from the last index entry on, and does not change the file.
+    public Segment below(Segment segment, long endOffset) throws IOException {
+        SegmentIndex index = of(segment);
+        try (BatchCursor cursor =
+                BatchCursor.open(BatchCursor.Expected.of(segment, index, LeaderEpochHistory.EMPTY), damage)) {
+            cursor.seek(index.offsets().floorOffset(endOffset - 1));
+            boolean more = cursor.next();
+            Segment shorter = segment.before(cursor, index);
+            for (; more; more = shorter.nextOffset() < endOffset && cursor.next()) {
+                DamagedRange hole = cursor.hole();
+                if (hole != null) {
+                    damage.report(hole.withUnseen(true));
+                    shorter.skipTo(hole.toPosition(), Math.min(endOffset, hole.toOffset()));
+                } else if (cursor.nextOffset() <= endOffset)
+                    shorter.onAppended(cursor.header(), 0, cursor.position(), indexIntervalBytes);
+                else break;
             }
+            if (!damage.of(segment).isEmpty() && shorter.nextOffset() > shorter.baseOffset())
+                onSealed(shorter, shorter.seal());
+            return shorter;
         }
     }
 }

@@ -93,4 +93,10 @@ public final class TimeIndex {
         }
         return new TimeIndex(baseOffset, entries, entryCount);
     }
+
+    TimeIndex below(long offset) {
+        int kept = count;
+        while (kept > 0 && baseOffset + entries.relativeOffsets[kept - 1] >= offset) kept--;
+        return new TimeIndex(baseOffset, entries.grownTo(kept), kept);
+    }
 }

@@ -173,6 +173,7 @@ class SegmentRepairTest {
         ZEROS,
         MISPLACED,
         CUT,
+        LAST_BYTE_CUT,
         MISSING;
 
         void apply(SimulatedDisk disk, Path file) {
@@ -182,6 +183,7 @@ class SegmentRepairTest {
                 case ZEROS -> Arrays.fill(bytes, 200, 1_100, (byte) 0);
                 case MISPLACED -> System.arraycopy(bytes, 130 + 6 * batch(0).sizeInBytes(), bytes, 130, 400);
                 case CUT -> bytes = Arrays.copyOf(bytes, 555);
+                case LAST_BYTE_CUT -> bytes = Arrays.copyOf(bytes, bytes.length - 1);
                 case MISSING -> {}
             }
             if (this == MISSING) disk.remove(file);
@@ -399,6 +401,26 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aTruncationLeavesTheIndexesOfALogThatWasNeverLonger() throws IOException {
+        for (int end = 1; end < 20; end++) {
+            // Given
+            Replica own = new Replica(PLAIN);
+            Replica peer = new Replica(PLAIN);
+            for (int i = 0; i < 20; i++) {
+                for (Replica each : i < end ? List.of(own, peer) : List.of(own))
+                    each.append(Batches.of(i * 7 % 11 + i, "v"));
+            }
+
+            // When
+            own.log.truncateTo(end);
+
+            // Then
+            assertThat(((LogState) own.log.view()).segments().getLast().metadata())
+                    .isEqualTo(((LogState) peer.log.view()).segments().getLast().metadata());
+        }
+    }
+
+    @Test
     void aTruncationKeepsTheDamagedOffsetsBelowIt() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
@@ -465,6 +487,24 @@ class SegmentRepairTest {
         assertThat(own.log.lastStableOffset(3).offset()).isEqualTo(3);
         assertThat(own.log.view().aborted(0, 3)).hasSize(aborts || unseen ? 1 : 0);
         assertThat(own.values()).endsWith("2=later");
+    }
+
+    @Test
+    void aSourceThatStartsInsideABatchSuppliesAllOfIt() throws IOException {
+        // Given
+        Replica own = new Replica(COMPACTED).filled();
+        Replica peer = new Replica(COMPACTED).filled();
+        own.flipAt(4);
+        own.scrub();
+
+        // When
+        try (SegmentRepair repair = own.prepare()) {
+            repair.add(Patch.read(peer.log.view(), 5, 6, 0));
+            own.complete(repair, NOW_MS);
+        }
+
+        // Then
+        own.assertEquals(peer);
     }
 
     @Test

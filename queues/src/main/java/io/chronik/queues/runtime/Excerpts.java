@@ -72,7 +72,7 @@ final class Excerpts {
             return known;
         }
         try {
-            return keep(LogExcerpt.read(request, false), false);
+            return keep(LogExcerpt.read(request), false);
         } catch (LogDamaged | LogFailure | OffsetOutOfRange | NotLoaded thrown) {
             onFailed(request, thrown);
             return known;
@@ -150,7 +150,7 @@ final class Excerpts {
     /// Blocks. Returns what the lane must do with the result.
     private Runnable load(LogExcerpt.Request request, int askedIn) {
         try {
-            LogExcerpt excerpt = LogExcerpt.read(request, true);
+            LogExcerpt excerpt = LogExcerpt.read(request);
             return () -> {
                 if (askedIn == generation) keep(excerpt, true);
                 else excerpt.close();

@@ -7,7 +7,6 @@ import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.partition.scan.LogRead;
-import io.chronik.server.net.response.SliceLoader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -78,8 +77,8 @@ final class LogExcerpt implements AutoCloseable {
 
     /// Throws like [Request#slice].
     ///
-    /// @param load whether to bring the batches into the page cache, which blocks
-    static LogExcerpt read(Request request, boolean load) {
+
+    static LogExcerpt read(Request request) {
         LogSlice slice = request.slice();
         boolean keepsSlice = false;
         try {
@@ -89,7 +88,7 @@ final class LogExcerpt implements AutoCloseable {
             if (request.withRecords && slice.sizeBytes() <= MAX_COPIED_BYTES) return copied(request, slice.copy());
             if (BatchHeader.sizeBytes(copy(slice, 0, BatchHeader.SIZE), 0) < SMALL_BATCH_BYTES)
                 return copied(request, copy(slice, 0, Math.min(slice.sizeBytes(), MAX_COPIED_BYTES)));
-            if (load && !request.withRecords) SliceLoader.load(slice, 0);
+
             LogExcerpt excerpt = request.withRecords ? ofRecords(request, slice) : ofHeaders(request, slice);
             keepsSlice = true;
             return excerpt;

@@ -20,6 +20,9 @@ final class PartitionReader {
     /// This much must be cached beyond a read. Otherwise its pages may be read-ahead that is still in progress.
     private static final int CACHED_BEYOND_BYTES = 4 << 20;
 
+    /// An event loop verifies no more than this of one response.
+    private static final int VERIFIED_ON_LOOP_BYTES = 512 << 10;
+
     enum Outcome {
         /// There is enough to respond.
         ENOUGH,
@@ -45,7 +48,8 @@ final class PartitionReader {
             int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
             if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
                 LogView log = view.whole();
-                if (!mayBlock && needsDisk(log, target.fetchOffset(), maxBytes)) return Outcome.NEEDS_DISK;
+                if (!mayBlock && needsDisk(log, view.log(), target.fetchOffset(), maxBytes, bytes))
+                    return Outcome.NEEDS_DISK;
                 partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);
             }
@@ -58,8 +62,14 @@ final class PartitionReader {
         return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
     }
 
-    private static boolean needsDisk(LogView log, long offset, int maxBytes) {
-        return !log.isInMemory(offset) && !log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES);
+    private static boolean needsDisk(LogView log, LogView local, long offset, int maxBytes, long readBytes) {
+        if (log.isInMemory(offset)) return false;
+        if (!log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES)) return true;
+        try (LogSlice slice = local.locate(offset, Long.MAX_VALUE, maxBytes, true)) {
+            return readBytes + slice.sizeBytes() > VERIFIED_ON_LOOP_BYTES;
+        } catch (LogDamaged | LogFailure forTheReadToReport) {
+            return true;
+        }
     }
 
     private static FetchedPartition read(

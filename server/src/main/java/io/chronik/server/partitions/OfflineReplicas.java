@@ -138,7 +138,7 @@ final class OfflineReplicas {
         }
     }
 
-    /// Takes offline the replicas in `open` whose directory has disappeared.
+    /// Takes offline the replicas in `open` whose directory has disappeared, or whose log must be opened again.
     /// Lists the data directory.
     void findLost(Collection<Partition> open) {
         List<Partition> replicated =
@@ -151,6 +151,7 @@ final class OfflineReplicas {
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
             if (gone) takeOffline(partition, ReplicaLoss.PARTS);
+            else if (partition.isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
         }
     }
 

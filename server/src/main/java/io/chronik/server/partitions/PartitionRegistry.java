@@ -416,9 +416,9 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         offline.takeOffline(partition, ReplicaLoss.PARTS);
     }
 
-    /// Lets another replica lead, because the end of this one's log cannot be replicated. It keeps its files.
+    /// Lets another replica lead, because this one cannot repair its log while it does. It keeps its files.
     public void resign(Partition partition) {
-        offline.takeOffline(partition, ReplicaLoss.DOUBTFUL_END);
+        offline.takeOffline(partition, ReplicaLoss.UNFIT);
     }
 
     /// The number of replicas that are assigned to this node but offline.

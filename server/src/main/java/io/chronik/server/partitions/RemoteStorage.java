@@ -22,7 +22,7 @@ public interface RemoteStorage {
         }
     };
 
-    /// Called for each change of `log`, and only while it is served.
+    /// Called for each change of `log` while it is served, and for a repair in any mode.
     RemotePart.Reader reader(TopicIdPartition id, RemoteLog log);
 
     /// Raises the log start offset of a tiered partition that this node leads to `offset`, which is at most its high

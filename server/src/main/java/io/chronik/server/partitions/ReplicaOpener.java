@@ -6,6 +6,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
@@ -35,6 +36,7 @@ record ReplicaOpener(
     Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer) {
         PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
         if (replacesFormer) log.admitFormerProducers();
+        dropLastBatchIfImpossible(log);
         ReplicaLoss loss = ReplicaLoss.of(
                 log.view(), store.writtenHighWatermark(id), topicSettings.log().durability());
         // Without its directory, a replica has nothing to keep.
@@ -48,7 +50,10 @@ record ReplicaOpener(
             LOG.atError()
                     .addKeyValue("partition", id)
                     .log("the partition's log is damaged; its intact parts are served");
-            if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
+            // Removing the directory is how an operator starts a partition afresh.
+            if (store.exists(id) && topicSettings.log().durability() == LogSettings.Durability.FSYNC)
+                log.declareLostBelow(store.writtenHighWatermark(id), wallClock.nowMs());
+            else store.forgetHighWatermark(id);
         }
         if (!settleEnd(log)) return Optional.empty();
         log.countProducersIn(memory.apply(MemoryKind.PRODUCERS));
@@ -70,14 +75,23 @@ record ReplicaOpener(
     /// controller has to be told first.
     private boolean settleEnd(PartitionLog log) {
         long endOffset = ReplicaLoss.believableEndOffset(log.view(), offline.leaderEpoch(log.id()));
-        if (endOffset == log.view().endOffset() || !offline.isLost(log.id(), ReplicaLoss.DOUBTFUL_END)) return true;
-        if (offline.isReliedOn(log.id(), ReplicaLoss.DOUBTFUL_END)) {
+        if (endOffset == log.view().endOffset() || !offline.isLost(log.id(), ReplicaLoss.UNFIT)) return true;
+        if (offline.isReliedOn(log.id(), ReplicaLoss.UNFIT)) {
             log.close();
-            offline.add(log.id(), ReplicaLoss.DOUBTFUL_END);
+            offline.add(log.id(), ReplicaLoss.UNFIT);
             return false;
         }
         store.forgetHighWatermark(log.id());
         log.truncateTo(endOffset);
         return true;
+    }
+
+    /// Without another replica, a last batch from a future leader epoch is dropped like one with a wrong checksum.
+    private void dropLastBatchIfImpossible(PartitionLog log) {
+        LogView view = log.view();
+        if (view.lastEpoch() <= offline.leaderEpoch(log.id()) || offline.isLost(log.id(), ReplicaLoss.UNFIT)) return;
+        long offset = view.epochs().starts().getLast().startOffset();
+        if (view.verify(offset, Long.MAX_VALUE, 1, (_, _) -> {}).nextOffset() == view.endOffset())
+            log.truncateTo(offset);
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.repair.Patch;
@@ -7,9 +8,9 @@ import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.replication.RemotePart;
 import io.chronik.server.peer.PeerNetwork;
 import java.io.IOException;
 import java.util.Comparator;
@@ -147,15 +148,27 @@ final class RangeSearch {
     }
 
     private CompletableFuture<Result> download(boolean mayWait) {
-        RemotePart remote = view.remote();
-        if (!remote.isServed() || fromOffset >= remote.endOffset()) return readAgain();
+        RemoteLog remote = context.image()
+                .get()
+                .tiers()
+                .remoteLog(partition.id().topicId(), partition.id().partition());
+        if (fromOffset < remote.startOffset() || fromOffset >= remote.endOffset()) return readAgain();
         try {
             long end = Math.min(toOffset, remote.endOffset());
-            Patch patch = Patch.read(view.remoteBelow(end), fromOffset, end, RangeHandler.MAX_BYTES);
-            // Above its high watermark, this log may have diverged from the copy.
-            RangeCopy copy = new RangeCopy(remote.startOffset(), remote.endOffset(), fromOffset, -1, patch.batches());
+            LogView stored = context.registry()
+                    .remoteStorage()
+                    .reader(partition.id(), remote)
+                    .over(view.localFrom(end));
+            Patch patch = Patch.read(stored, fromOffset, end, RangeHandler.MAX_BYTES);
+            // A log that was loaded from a backup has other batches than that, so only leader epochs prove a backup.
+            RangeCopy copy = new RangeCopy(
+                    remote.startOffset(),
+                    remote.mode().isServed() ? remote.endOffset() : 0,
+                    fromOffset,
+                    -1,
+                    patch.batches());
             patch = Patch.of(fromOffset, end, sameness.proven(copy));
-            if (!patch.isEmpty()) return found(patch, true);
+            return patch.isEmpty() ? readAgain() : found(patch, true);
         } catch (NotLoaded loading) {
             if (mayWait)
                 return context.withinTimeout(loading.ready())
@@ -171,11 +184,7 @@ final class RangeSearch {
     }
 
     private CompletableFuture<Result> readAgain() {
-        DamagedRange.Cause cause = repair.ranges().stream()
-                .filter(range -> range.contains(fromOffset))
-                .findFirst()
-                .orElseThrow()
-                .cause();
+        DamagedRange.Cause cause = repair.rangeAt(fromOffset).cause();
         boolean mayUseOwn = switch (cause) {
             case CORRUPT -> true;
             case MISMATCHED -> reason == Reason.NO_COPY;

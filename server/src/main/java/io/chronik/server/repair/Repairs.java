@@ -6,6 +6,7 @@ import io.chronik.log.segment.DamagedRange;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.ArrayDeque;
@@ -41,7 +42,11 @@ public final class Repairs {
     /// Without an intact copy, the pause grows to this many timeouts.
     private static final int LONGEST_PAUSE_FACTOR = 10;
 
-    /// `diskReaders` may block. `timeoutMs` is for one request to a replica or to the object store.
+    /// A replica resigns at most once in this many timeouts, because the others may be no better off.
+    private static final int RESIGN_PAUSE_FACTOR = 20;
+
+    /// `diskReaders` may block. `timeoutMs` is for one request to a replica or to the object store, and is
+    /// also how long a leader keeps its clients waiting for a repair.
     public record Context(
             int nodeId,
             PartitionRegistry registry,
@@ -77,6 +82,7 @@ public final class Repairs {
 
         List<DamagedRange> counted = List.of();
         long pauseMs;
+        boolean watched;
         Lane.Timer retry = () -> {};
 
         Entry(Partition partition) {
@@ -88,6 +94,7 @@ public final class Repairs {
     private final Map<Partition, Entry> entries = new HashMap<>();
     private final Set<Entry> due = new LinkedHashSet<>();
     private final Set<TopicIdPartition> running = new HashSet<>();
+    private final Set<TopicIdPartition> resigned = new HashSet<>();
     private final AtomicLong foundCount = new AtomicLong();
     private final AtomicLong repairedCount = new AtomicLong();
     private final AtomicLong transferredBytes = new AtomicLong();
@@ -144,8 +151,33 @@ public final class Repairs {
 
     private void onDue(Entry entry) {
         count(entry);
+        watch(entry);
         due.add(entry);
         startRounds();
+    }
+
+    /// A leader whose repair takes long lets another ISR member lead, and goes on as a follower.
+    private void watch(Entry entry) {
+        LogView log = entry.partition.view().log();
+        List<DamagedRange> awaited =
+                entry.counted.stream().filter(log::awaitsRepair).toList();
+        if (entry.watched || awaited.isEmpty()) return;
+        entry.watched = true;
+        context.lane.after(context.timeoutMs, () -> {
+            entry.watched = false;
+            if (!entry.equals(entries.get(entry.partition))) return;
+            if (apartFrom(log.damage().stream().filter(log::awaitsRepair).toList(), awaited)
+                            .size()
+                    < awaited.size()) resign(entry.partition);
+            watch(entry);
+        });
+    }
+
+    private void resign(Partition partition) {
+        PartitionView view = partition.view();
+        if (!view.leading() || view.assignment().isr().size() < 2 || !resigned.add(partition.id())) return;
+        context.lane.after((long) RESIGN_PAUSE_FACTOR * context.timeoutMs, () -> resigned.remove(partition.id()));
+        context.registry.resign(partition);
     }
 
     private void startRounds() {

@@ -313,6 +313,26 @@ class LostReplicasTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {13, 40})
+    void theOnlyReplicaDoesNotAssignTheOffsetOfADamagedLastBatchAgain(int byteInBatch) throws Exception {
+        // Given
+        tenRecords(List.of(SELF));
+        byte[] bytes = Files.readAllBytes(segment(FIRST));
+        bytes[bytes.length / 10 * 9 + byteInBatch] ^= 1;
+        Files.write(segment(FIRST), bytes);
+
+        for (boolean clean : new boolean[] {false, true, false}) {
+            // When
+            restart(clean);
+
+            // Then
+            assertThat(end(FIRST)).isEqualTo(10);
+            assertThat(life.registry.find(FIRST).orElseThrow().view().log().damagedFromOffset())
+                    .isEqualTo(9);
+        }
+    }
+
     @Test
     void theOnlyReplicaOpensWithWhatItHas() throws Exception {
         // Given

@@ -7,6 +7,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// From [#FIRST_SEED] on, one machine of the cluster has some [MachineFault]s, in addition to the seed's usual
 /// faults. `-Dsim.faults=a,b` gives every such seed exactly the named ones.
@@ -77,6 +78,10 @@ public final class BadMachine {
         return cluster.topics().minInSync(cluster.image(), index) > 1
                 && state.candidates().size() > 1
                 && !state.moving();
+    }
+
+    public boolean damagesFiles() {
+        return Stream.of(FileDamage.Kind.values()).anyMatch(kind -> has(kind.faultName()));
     }
 
     public SimulatedNode node() {
