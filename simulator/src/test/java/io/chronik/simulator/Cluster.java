@@ -109,6 +109,8 @@ public final class Cluster {
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
         // These seeds stay at the metadata version of an upgrade that is not finalized.
+        if (queue && !badMachine.exists())
+            topics.bootstrap().add(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
         if (tiered && !badMachine.exists())
             topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
         if (mirror) topics.addMirror();

@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.simulator.machine.BadMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -31,7 +32,7 @@ class ClusterSimulationTest {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
                     try {
-                        Simulation.Result result = Simulation.run(seed);
+                        Simulation.Result result = Simulation.run(BadMachine.mixed(first, seed));
                         acked.addAndGet(result.acked());
                         committedOffsets.addAndGet(result.committedOffsets());
                         committedTransactions.addAndGet(result.committedTransactions());

@@ -3,6 +3,7 @@ package io.chronik.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.queues.model.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ class QueueSimulationTest {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
                     try {
-                        QueueSimulation.Result result = QueueSimulation.run(seed);
+                        QueueSimulation.Result result = QueueSimulation.run(BadMachine.mixed(first, seed));
                         situations.addAll(result.situations());
                         finished.addAndGet(result.finishedCount());
                     } catch (AssertionError e) {

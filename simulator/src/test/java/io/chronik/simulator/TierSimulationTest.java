@@ -3,6 +3,7 @@ package io.chronik.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.tiers.Situation;
 import java.util.Queue;
 import java.util.Set;
@@ -29,7 +30,8 @@ class TierSimulationTest {
         LongStream.range(first, first + count).parallel().forEach(seed -> {
             try {
                 if (failures.size() < MAX_REPORTED)
-                    situations.addAll(TierSimulation.run(seed).situations());
+                    situations.addAll(
+                            TierSimulation.run(BadMachine.mixed(first, seed)).situations());
             } catch (AssertionError e) {
                 failures.add(String.valueOf(e.getMessage()));
             }

@@ -28,6 +28,11 @@ public final class BadMachine {
         this.seed = seed;
     }
 
+    /// Every third seed of a run from 0 has a bad machine. A run from any other `first` has the seeds it asks for.
+    public static long mixed(long first, long seed) {
+        return first == 0 && seed % 3 == 2 ? FIRST_SEED + seed / 3 : seed;
+    }
+
     public void start() {
         // Disk contents
         add(LostTail.NAME, LostTail::new);

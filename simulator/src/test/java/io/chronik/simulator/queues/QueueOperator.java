@@ -2,7 +2,6 @@ package io.chronik.simulator.queues;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedNode;
@@ -46,7 +45,6 @@ public final class QueueOperator {
     /// Follows the commands that create the topics.
     public static List<Command> bootstrap() {
         return List.of(
-                new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES),
                 set(GROUP, "errors.deadletterqueue.topic.name", SimulatedTopics.DEAD_LETTERS),
                 set(DEAD_LETTERS, Destination.ENABLE, true));
     }
