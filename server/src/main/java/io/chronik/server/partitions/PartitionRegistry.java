@@ -227,7 +227,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     }
 
     private void delete(TopicImage topic, Steps steps) {
-        formerTopics.add(topic.name());
+        formerTopics.add(topic.name(), topic.id());
         for (int index = 0; index < topic.partitions().size(); index++) {
             Partition partition = remove(new TopicIdPartition(topic.id(), index, topic.name()));
             if (partition == null) continue;
@@ -291,7 +291,8 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             if (partitions.containsKey(id) || !isHere(id)) continue;
             try {
                 if (offline.staysClosed(id)) continue;
-                Optional<Partition> partition = opener.open(id, topicSettings, formerTopics.contains(id.topic()));
+                Optional<Partition> partition =
+                        opener.open(id, topicSettings, formerTopics.isReplacedBy(id.topic(), topicId));
                 if (partition.isEmpty()) continue;
                 partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
                 partition.get().repairWith(() -> repairer.accept(partition.get()));
