@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Damages one of two equal logs, and repairs it from the other.
 class SegmentRepairTest {
@@ -523,9 +522,42 @@ class SegmentRepairTest {
         own.assertEquals(peer);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aGapInTheJournalIsDamageAndNoTornTail(boolean logGoesOn) throws IOException {
+    @Test
+    void compactionStopsAtDamageAndReportsIt() throws IOException {
+        // Given
+        Replica own = new Replica(COMPACTED).filled();
+        own.flipAt(10);
+
+        // When
+        own.compact(NOW_MS);
+
+        // Then
+        assertThat(own.log.view().damagedFromOffset()).isEqualTo(10);
+        assertThat(own.log.view().cleanEndOffset()).isZero();
+    }
+
+    @Test
+    void aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer() throws IOException {
+        // Given
+        Replica own = new Replica(LogSettings.defaults()).filled();
+        Replica peer = new Replica(PLAIN).filled();
+        own.flipAt(64);
+        own.restart();
+
+        // When
+        own.repairFrom(peer, NOW_MS);
+
+        // Then
+        own.assertEquals(peer);
+    }
+
+    @Test
+    void aGapInTheJournalIsDamageAndNoTornTail() throws IOException {
+        damageJournal(true);
+        damageJournal(false);
+    }
+
+    private static void damageJournal(boolean logGoesOn) throws IOException {
         // Given
         Replica own = new Replica(PLAIN);
         own.logs.with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));

@@ -30,7 +30,6 @@ record ReadAhead(LogView log, long offset, long limitOffset, int sentBytes) {
 
     /// Blocks. It ends at the end of the segment.
     void load() {
-        if (log.isCached(offset, 2L * sentBytes)) return;
         try {
             int bothBytes = Math.clamp(2L * sentBytes, 0, Integer.MAX_VALUE);
             try (LogSlice both = log.locate(offset, limitOffset, bothBytes, false)) {

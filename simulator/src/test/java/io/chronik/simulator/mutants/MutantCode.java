@@ -83,6 +83,21 @@ final class MutantCode extends ClassLoader {
         return run("io.chronik.log.CrashSimulation", seed);
     }
 
+    /// Whether a unit test without parameters fails, for a case that few seeds reach.
+    boolean fails(String testClass, String method) throws ReflectiveOperationException {
+        var constructor = loadClass(testClass).getDeclaredConstructor();
+        Method test = loadClass(testClass).getDeclaredMethod(method);
+        constructor.setAccessible(true);
+        test.setAccessible(true);
+        try {
+            var _ = test.invoke(constructor.newInstance());
+            return false;
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof LinkageError broken) throw broken;
+            return true;
+        }
+    }
+
     Optional<String> run(String simulation, long seed) {
         runs++;
         try {
