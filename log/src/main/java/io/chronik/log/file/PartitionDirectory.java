@@ -4,6 +4,7 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FsyncFailure;
+import io.chronik.log.disk.LogFailure;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ public final class PartitionDirectory {
     public void sync() throws IOException {
         try {
             complete();
-            if (!durable) checkpoint().sync();
+            if (!durable && disk.exists(file(METADATA))) checkpoint().sync();
             FsyncFailure.check(() -> disk.syncDirectory(path));
             if (!durable) parent.sync();
             durable = true;
@@ -130,7 +131,8 @@ public final class PartitionDirectory {
         try {
             if (!durable && !disk.exists(file(METADATA))) writeMetadata();
         } catch (IOException e) {
-            throwUnlessReleased(e);
+            // Only people read the file, so it can wait for a scrub, and must not fail the fsync.
+            if (!LogFailure.of(METADATA, e).diskFull()) throwUnlessReleased(e);
         }
     }
 

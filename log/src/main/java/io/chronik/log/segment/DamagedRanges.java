@@ -135,11 +135,12 @@ public final class DamagedRanges {
     }
 
     public synchronized void forgetFrom(long endOffset) {
-        startOffset = Math.min(startOffset, endOffset);
+
         ranges = ranges.stream()
                 .filter(range -> range.fromOffset() < endOffset)
                 .map(range -> range.below(endOffset))
                 .toList();
+        forgetBelow(Math.min(startOffset, endOffset));
     }
 
     public void check(long offset) {

@@ -437,6 +437,21 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aTruncationToTheLogStartLeavesNoDamage() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.log.advanceStartOffset(10);
+        own.disk.remove(own.logs.segment(0));
+        own.restart();
+
+        // When
+        own.log.truncateTo(10);
+
+        // Then
+        assertThat(own.log.view().damage()).isEmpty();
+    }
+
+    @Test
     void aPeerThatHasDroppedATombstoneDoesNotBringItsKeyBack() throws IOException {
         // Given
         Replica own = new Replica(COMPACTED);
