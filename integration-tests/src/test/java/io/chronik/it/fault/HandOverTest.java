@@ -54,7 +54,8 @@ class HandOverTest {
                 3,
                 TempDirs.create("chronik-it-hand-over"),
                 NetnsNetwork.of(3),
-                node -> node.set("broker.session.timeout.ms", "2000")
+                node -> node.set("transaction.state.log.num.partitions", "3")
+                        .set("broker.session.timeout.ms", "2000")
                         .set("controller.quorum.fetch.timeout.ms", "1000"));
         for (int id : cluster.ids()) machines.add(new Machine(cluster, id));
         cluster.start().awaitHealthy(3);

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// A Java and a librdkafka producer with default timeouts, which write records larger than a packet to every
-/// partition of a topic.
+/// A Java, a transactional Java and a librdkafka producer with default timeouts, which write records larger
+/// than a packet to every partition of a topic.
 final class RunningWriters implements AutoCloseable {
     private static final long PERIOD_NS = 50_000_000;
     private static final String VALUE = ".".repeat(2_000);
@@ -30,6 +30,7 @@ final class RunningWriters implements AutoCloseable {
 
     private final int partitions;
     private final KafkaProducer<String, String> java;
+    private final KafkaProducer<String, String> transactional;
     private final Process librdkafka;
     private final Map<String, Acks> byWriter = new ConcurrentHashMap<>();
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
@@ -51,6 +52,8 @@ final class RunningWriters implements AutoCloseable {
                     else errors.add(line);
                 }));
         java = Clients.producer(cluster);
+        transactional = Clients.producer(cluster, "transactional.id", topic);
+        Thread.ofPlatform().daemon().start(() -> commit(topic));
         sending = CompletableFuture.runAsync(
                 () -> send(topic), Thread.ofPlatform().daemon()::start);
     }
@@ -67,6 +70,23 @@ final class RunningWriters implements AutoCloseable {
         }
     }
 
+    private void commit(String topic) {
+        try {
+            transactional.initTransactions();
+            while (running) {
+                transactional.beginTransaction();
+                for (int partition = 0; partition < partitions; partition++) {
+                    var _ = transactional.send(new ProducerRecord<>(topic, partition, null, VALUE));
+                }
+                transactional.commitTransaction();
+                onAck("transactions on all");
+                Pace.park(PERIOD_NS);
+            }
+        } catch (RuntimeException failure) {
+            errors.add(failure.toString());
+        }
+    }
+
     private void onAck(String writer) {
         byWriter.merge(
                 writer,
@@ -74,13 +94,13 @@ final class RunningWriters implements AutoCloseable {
                 (before, now) -> new Acks(now.lastNs, Math.max(before.longestGapNs, now.lastNs - before.lastNs)));
     }
 
-    /// Waits until both have an acknowledgement on every partition, at least `seconds` from now.
+    /// Waits until all have an acknowledgement on every partition, at least `seconds` from now.
     void awaitAcksAfter(int seconds) {
         long fromNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         ClusterProcess.await("acknowledgements")
-                .atMost(Duration.ofSeconds(seconds + 20L))
+                .atMost(Duration.ofSeconds(seconds + 30L))
                 .untilAsserted(() -> assertThat(byWriter)
-                        .hasSize(2 * partitions)
+                        .hasSize(2 * partitions + 1)
                         .allSatisfy((writer, acks) ->
                                 assertThat(acks.lastNs - fromNs).as(writer).isPositive()));
         assertThat(errors).isEmpty();
@@ -100,5 +120,6 @@ final class RunningWriters implements AutoCloseable {
         librdkafka.toHandle().destroyForcibly();
         sending.join();
         java.close(Duration.ZERO);
+        transactional.close(Duration.ZERO);
     }
 }
