@@ -2,14 +2,14 @@ package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.peer.TaggedFields;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -27,15 +27,10 @@ final class LinkMonitor {
     private static final RawTaggedField QUIET = padded(0);
     private static final RawTaggedField ALERTING = padded(1);
 
-    private static final class Link {
-        boolean waiting;
-        OptionalLong unansweredSinceMs = OptionalLong.empty();
-    }
-
     private final PeerNetwork peers;
     private final Lane lane;
     private final long sessionMs;
-    private final Map<Integer, Link> links = new TreeMap<>();
+    private final Map<Integer, LinkQuality> links = new TreeMap<>();
 
     LinkMonitor(PeerNetwork peers, Lane lane, long sessionMs) {
         this.peers = peers;
@@ -64,37 +59,36 @@ final class LinkMonitor {
     void ping(List<Integer> nodes, boolean alerts) {
         links.keySet().retainAll(nodes);
         for (int node : nodes) {
-            Link link = links.computeIfAbsent(node, _ -> new Link());
-            if (link.waiting) continue;
-            link.waiting = true;
-            if (link.unansweredSinceMs.isEmpty()) link.unansweredSinceMs = OptionalLong.of(lane.nowMs());
-            DescribeClusterRequestData request = new DescribeClusterRequestData();
-            request.unknownTaggedFields().add(alerts ? ALERTING : QUIET);
-            var _ = peers.to(node, Purpose.PING)
-                    .send(new DescribeClusterRequest.Builder(request), (int) Math.max(1, sessionMs / 2))
-                    .whenComplete((response, _) -> lane.execute(() -> {
-                        link.waiting = false;
-                        if (response == null) return;
-                        response.release().run();
-                        link.unansweredSinceMs = OptionalLong.empty();
-                    }));
+            LinkQuality link = links.computeIfAbsent(node, _ -> new LinkQuality(sessionMs));
+            List<PeerConnection> connections = IntStream.range(0, link.nextRound(lane.nowMs()))
+                    .mapToObj(slot -> peers.to(node, Purpose.PING, slot))
+                    .distinct()
+                    .toList();
+            for (int slot = 0; slot < connections.size(); slot++) {
+                if (link.begin(slot, lane.nowMs())) send(connections.get(slot), link, slot, alerts);
+            }
         }
     }
 
+    private void send(PeerConnection connection, LinkQuality link, int slot, boolean alerts) {
+        DescribeClusterRequestData request = new DescribeClusterRequestData();
+        request.unknownTaggedFields().add(alerts ? ALERTING : QUIET);
+        var _ = connection
+                .send(new DescribeClusterRequest.Builder(request), (int) Math.max(1, sessionMs / 2))
+                .whenComplete((response, _) -> {
+                    if (response != null) response.release().run();
+                    lane.execute(() -> link.end(slot, response != null, lane.nowMs()));
+                });
+    }
+
     boolean isInDoubt() {
-        return !silentFor(sessionMs / 8).isEmpty();
+        return links.values().stream().anyMatch(link -> link.isInDoubt(lane.nowMs()));
     }
 
     List<Integer> unreachable() {
-        return silentFor(sessionMs);
-    }
-
-    private List<Integer> silentFor(long ms) {
-        long nowMs = lane.nowMs();
-        List<Integer> silent = new ArrayList<>();
-        links.forEach((node, link) -> {
-            if (nowMs - link.unansweredSinceMs.orElse(nowMs) >= ms) silent.add(node);
-        });
-        return silent;
+        return links.entrySet().stream()
+                .filter(link -> link.getValue().isBroken(lane.nowMs()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -35,9 +35,11 @@ public final class Obstacles {
     public static Optional<String> inactiveNode(ClusterImage image) {
         return image.nodes().values().stream()
                 .filter(node -> !node.mayLead())
-                .map(NodeImage::id)
-                .min(Comparator.naturalOrder())
-                .map(node -> "node " + node + " is not active; start it, or run `chronik node remove " + node + "`");
+                .min(Comparator.comparingInt(NodeImage::id))
+                .map(node -> "node " + node.id() + " is not active; "
+                        + (node.fenced()
+                                ? "start it, or run `chronik node remove " + node.id() + "`"
+                                : "it is stopping, or has handed over its partitions and needs a repair"));
     }
 
     private static Optional<String> drain(ClusterImage image) {
