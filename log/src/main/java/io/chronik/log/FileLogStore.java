@@ -189,7 +189,7 @@ public final class FileLogStore implements LogStore {
         CheckpointFile file = new CheckpointFile(disk, dataDir.resolve(DIRECTORY_METADATA));
         Optional<List<String>> lines = file.read();
         if (lines.isPresent()) return Uuid.fromString(lines.get().getFirst());
-        if (disk.exists(file.path())) throw new IOException(file.path() + " is damaged: restore it from a backup");
+        // Nothing stored refers to this id, so a damaged one is replaced.
         Uuid created = Uuid.randomUuid();
         file.write(List.of(created.toString()), Sync.BEFORE_RENAME);
         return created;

@@ -97,7 +97,7 @@ public record LogStoreOptions(
                 1,
                 checkpointBytes,
                 quarantineMs,
-                idleFileMs,
+                Integer.MAX_VALUE, // A file that stays open can be used after it was deleted.
                 0,
                 TailOptions.NONE);
     }

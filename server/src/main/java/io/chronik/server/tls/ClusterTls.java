@@ -8,7 +8,6 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +31,7 @@ import org.slf4j.LoggerFactory;
 ///     <dataDir>/tls/certificate.pem   the node's certificate chain
 ///     <dataDir>/tls/authorities.pem   the trusted CAs
 ///     <dataDir>/tls/security          off, optional or required
+///     <dataDir>/tls/copy              all of them again; see [StoredTls]
 public final class ClusterTls {
     public static final String DIRECTORY = "tls";
     public static final String KEY = "node.key";
@@ -61,11 +61,14 @@ public final class ClusterTls {
     }
 
     private final Path directory;
+    private final StoredTls stored;
     private final int nodeId;
     private final InterNodeTls nodes;
     private final List<WatchedKeys.KeyConsumer> others = new ArrayList<>();
     /// The settings that were last applied or found invalid.
     private Settings seen = Settings.NONE;
+
+    private Settings restored = Settings.NONE;
     private volatile String security = SecurityMode.OFF;
     private volatile boolean hasKeys;
 
@@ -73,6 +76,7 @@ public final class ClusterTls {
     /// not use.
     public ClusterTls(Path dataDir, int nodeId, InterNodeTls nodes) {
         this.directory = dataDir.resolve(DIRECTORY);
+        this.stored = new StoredTls(dataDir);
         this.nodeId = nodeId;
         this.nodes = nodes;
     }
@@ -86,11 +90,13 @@ public final class ClusterTls {
     ///
     /// @throws InvalidKeysException if the node's `ssl.*` settings do not work with its certificate
     public synchronized void restore() throws InvalidKeysException {
-        if (!Files.exists(file(CERTIFICATE))) return;
+        if (!Files.exists(directory)) return;
         Settings kept;
         KeyMaterial keys;
         try {
-            kept = new Settings(text(SECURITY).strip(), text(CERTIFICATE), text(AUTHORITIES));
+            stored.recover();
+            if (!Files.exists(file(CERTIFICATE))) return;
+            kept = new Settings(stored.read(SECURITY).strip(), stored.read(CERTIFICATE), stored.read(AUTHORITIES));
             keys = keys(kept);
         } catch (IOException | InvalidKeysException bad) {
             LOG.atWarn()
@@ -100,6 +106,7 @@ public final class ClusterTls {
             return;
         }
         use(kept, keys);
+        restored = kept;
         seen = kept;
         security = kept.security;
     }
@@ -108,6 +115,7 @@ public final class ClusterTls {
     /// read under the lock, so that a late call cannot restore older settings. Blocks on the disk.
     public synchronized boolean apply(Supplier<ClusterImage> newest) {
         Settings now = Settings.of(newest.get(), nodeId);
+        verifyFiles();
         if (now.equals(seen)) return false;
         boolean before = seen.security.equals(SecurityMode.REQUIRED);
         seen = now;
@@ -146,19 +154,22 @@ public final class ClusterTls {
         hasKeys = true;
     }
 
-    /// Writes the certificate last, because [#restore] ignores the other files without it.
+    /// Replaces the files that are damaged or missing. Blocks on the disk.
+    public synchronized void verifyFiles() {
+        try {
+            if (!stored.hasCopy() && restored.hasCertificate()) keep(restored);
+            else stored.verify();
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("reason", e.toString()).log("could not write this node's TLS files; will retry");
+        }
+    }
+
     private void keep(Settings settings) throws IOException {
-        NodeKey.write(file(AUTHORITIES), settings.authorities);
-        NodeKey.write(file(SECURITY), settings.security);
-        NodeKey.write(file(CERTIFICATE), settings.certificate);
+        stored.write(settings.authorities, settings.security, settings.certificate);
     }
 
     private Path file(String name) {
         return directory.resolve(name);
-    }
-
-    private String text(String name) throws IOException {
-        return Files.readString(file(name), StandardCharsets.US_ASCII);
     }
 
     /// The TLS of a client listener that has no keys of its own. Call it before [#restore].

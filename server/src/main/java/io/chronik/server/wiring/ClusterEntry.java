@@ -20,6 +20,9 @@ import io.chronik.server.quorum.address.NodeIdentityProbe;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.quorum.directory.RecoveredLog;
 import io.chronik.server.quorum.directory.StaleDiskCheck;
+import io.chronik.server.quorum.directory.UnusableDataDirectory;
+import io.chronik.server.quorum.repair.MetadataCheck;
+import io.chronik.server.quorum.repair.MetadataRefetch;
 import io.chronik.server.quorum.transport.PeerRaftChannel;
 import io.chronik.server.quorum.transport.RaftPeers;
 import java.net.InetSocketAddress;
@@ -27,13 +30,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The third phase: the node finds its cluster and starts its part of the metadata quorum. It reads the cluster's id
 /// from its data directory, bootstraps a new cluster, or discovers the cluster through the configured peers.
 public record ClusterEntry(NodeResources resources) {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
 
     /// Blocks until the node has a cluster, which is forever if the configured peers never respond.
     public static MetadataQuorum enter(NodeResources resources) throws BindFailure {
@@ -48,28 +54,28 @@ public record ClusterEntry(NodeResources resources) {
         Optional<NodeIdentity> known = directory.identity(config().nodeId());
         NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
         resources.node().readiness().waitsFor("recovering the metadata");
-        AddressChange addressChange = addressChange(found, known.isEmpty(), raft);
+        Optional<String> loss = known.isEmpty() ? Optional.empty() : new MetadataCheck(found, directory, raft).run();
+        AddressChange addressChange = addressChange(found, known.isEmpty() || loss.isPresent(), raft);
         FenceWatch fence = resources.lifecycle().onStop(new FenceWatch(resources, found, addressChange.addresses()));
-        NodeIdentity identity = known.isEmpty()
-                ? found
-                : fence.checkAtStart(
-                        query -> StaleDiskCheck.check(found, directory, raft, addressChange.addresses(), query));
+        NodeIdentity identity = found;
+        if (loss.isPresent())
+            identity = refetch(
+                    loss.get(),
+                    found,
+                    withKnownPeers(raft, addressChange.addresses()),
+                    addressChange.addresses(),
+                    fence);
+        else if (known.isPresent())
+            identity = fence.checkAtStart(
+                    query -> StaleDiskCheck.check(found, directory, raft, addressChange.addresses(), query));
         if (fence.foundClusterDown()) resources.clientPorts().bindEarly(peers.clock());
         peers.join(identity.internalClusterId(), _ -> Optional.empty());
         Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
                 directory,
-                raft,
-                new RaftPeers(
-                        resources
-                                .metrics()
-                                .metered(new PeerRaftChannel(
-                                        peers.network(),
-                                        raft.listener(),
-                                        raft.times().request())),
-                        addressChange.addresses(),
-                        peers.clocks().quorum()),
+                identity.equals(found) ? raft : withKnownPeers(raft, addressChange.addresses()),
+                raftPeers(raft, addressChange.addresses()),
                 timers,
                 controllerSettings().with(resources.memory().limits()),
                 new KafkaConfigCatalog(),
@@ -81,7 +87,46 @@ public record ClusterEntry(NodeResources resources) {
         return quorum;
     }
 
-    private AddressChange addressChange(NodeIdentity identity, boolean isNew, RaftSettings raft) {
+    private RaftPeers raftPeers(RaftSettings raft, AddressBook addresses) {
+        NodePeers peers = resources.peers();
+        var channel = new PeerRaftChannel(
+                peers.network(), raft.listener(), raft.times().request());
+        return new RaftPeers(
+                resources.metrics().metered(channel), addresses, peers.clocks().quorum());
+    }
+
+    /// Blocks until the other nodes have a controller.
+    private NodeIdentity refetch(
+            String loss, NodeIdentity identity, RaftSettings raft, AddressBook addresses, FenceWatch fence) {
+        MetadataDirectory directory = resources.directory();
+        if (raft.bootstrap().isEmpty()) {
+            throw new UnusableDataDirectory(loss + ", and this node knows no other node with a copy; restore the data"
+                    + " directory from a backup, or name a node of its cluster with --join");
+        }
+        LOG.atWarn()
+                .addKeyValue("reason", loss)
+                .log(
+                        "this node does not vote until it has fetched the metadata from a controller; if the other nodes cannot"
+                                + " elect one, use `chronik cluster recover`");
+        resources.node().readiness().waitsFor("waiting for a controller among the other nodes, because " + loss);
+        Lane timers =
+                resources.lanes().lane("metadata refetch", resources.peers().clock());
+        MetadataRefetch refetch =
+                new MetadataRefetch(identity, directory, raft, () -> raftPeers(raft, addresses), timers);
+        Optional<NodeIdentity> repaired = Optional.empty();
+        while (repaired.isEmpty()) repaired = fence.checkAtStart(refetch::attempt);
+        return repaired.get();
+    }
+
+    private RaftSettings withKnownPeers(RaftSettings raft, AddressBook addresses) {
+        Stream<InetSocketAddress> stored = resources.directory().knownPeers().read().stream()
+                .flatMap(peer -> addresses.route(peer).stream())
+                .map(ClusterEntry::unresolved);
+        return raft.withBootstrap(
+                Stream.concat(raft.bootstrap().stream(), stored).distinct().toList(), raft.autoJoin());
+    }
+
+    private AddressChange addressChange(NodeIdentity identity, boolean hasNoLog, RaftSettings raft) {
         MetadataDirectory directory = resources.directory();
         Map<Integer, HostPort> listed = new TreeMap<>(config().cluster().initialVoters());
         listed.remove(identity.nodeId());
@@ -89,7 +134,7 @@ public record ClusterEntry(NodeResources resources) {
                 new NodeAddress(identity.nodeId(), resources.internalAddress()),
                 new AddressBook.Configured(listed, config().cluster().members()),
                 directory.addresses(),
-                () -> isNew ? Set.of() : RecoveredLog.addresses(directory, raft),
+                () -> hasNoLog ? directory.knownAddresses() : RecoveredLog.addresses(directory, raft),
                 new NodeIdentityProbe(resources.peers().network(), identity),
                 resources.peers().load().loadAware().on(resources.peers().clock())::nowMs);
         if (!addressChange.moved())

@@ -49,15 +49,15 @@ final class FenceWatch implements AutoCloseable {
     /// the start only once. A voter of another quorum has no say about this disk.
     ///
     /// @throws UnusableDataDirectory if the node must not start
-    NodeIdentity checkAtStart(Function<StaleDiskCheck.QuorumQuery, NodeIdentity> staleDiskCheck) {
+    <T> T checkAtStart(Function<StaleDiskCheck.QuorumQuery, T> staleDiskCheck) {
         PeerQuorumQuery query = new PeerQuorumQuery(resources.peers().network());
         CompletableFuture<Void> configured = fence.askAll(configured());
-        NodeIdentity identity = staleDiskCheck.apply(voter -> ask(voter, query));
+        T result = staleDiskCheck.apply(voter -> ask(voter, query));
         configured.join();
         if (fence.superseded().isDone()) throw onSuperseded(fence.superseded().join());
         if (fence.rival().isPresent())
             throw new UnusableDataDirectory(rivalry(fence.rival().get()));
-        return identity;
+        return result;
     }
 
     private CompletionStage<DescribeQuorumResponseData> ask(HostPort voter, PeerQuorumQuery query) {

@@ -23,7 +23,8 @@ public record JoinedNode(
         ListenerAddresses addresses,
         NodeMembership membership,
         NodeReplicas replicas,
-        MetadataService metadata) {
+        MetadataService metadata,
+        NodeFiles files) {
     private static final Logger LOG = LoggerFactory.getLogger(JoinedNode.class);
 
     public static JoinedNode assemble(NodeResources resources, MetadataQuorum quorum) {
@@ -31,7 +32,8 @@ public record JoinedNode(
         NodeMembership membership = new NodeMembership(resources, quorum);
         NodeReplicas replicas = NodeReplicas.open(resources, membership.member(), quorum.controller()::image);
         MetadataService metadata = membership.member().metadata(replicas.registry());
-        JoinedNode joined = new JoinedNode(resources, quorum, addresses, membership, replicas, metadata);
+        JoinedNode joined = new JoinedNode(
+                resources, quorum, addresses, membership, replicas, metadata, new NodeFiles(resources, quorum));
         joined.compareClocks();
         joined.addListeners();
         return joined;

@@ -11,6 +11,7 @@ import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.directory.MetadataDirectory;
+import io.chronik.server.quorum.host.RaftFiles;
 import io.chronik.server.quorum.host.RaftHost;
 import io.chronik.server.quorum.transport.RaftPeers;
 import java.util.List;
@@ -130,6 +131,10 @@ public final class MetadataQuorum implements AutoCloseable {
     /// The last index of the metadata log as found on the disk, before the node heard of anything newer; -1: none.
     public long recoveredIndex() {
         return raft.recoveredIndex();
+    }
+
+    public RaftFiles files() {
+        return raft.files();
     }
 
     /// Where other nodes are contacted.

@@ -34,6 +34,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
         });
         joined.membership().fitness().start(joined.replicas().registry());
         joined.replicas().scheduleMaintenance(resources);
+        joined.files().start();
         return new RegisteredNode(installed, check);
     }
 

@@ -1,18 +1,24 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.server.config.HostPort;
+import io.chronik.server.files.DamagedFiles;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressHistory;
+import io.chronik.server.quorum.address.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.raft.DynamicVoter;
@@ -56,15 +62,50 @@ public final class MetadataDirectory {
         return log().resolve("quorum-state");
     }
 
+    /// The file of the [RaftProgress].
+    public Path progress() {
+        return dataDir.resolve("metadata-progress");
+    }
+
+    public DamagedFiles damaged() {
+        return new DamagedFiles(dataDir);
+    }
+
+    public KnownPeers knownPeers() {
+        return new KnownPeers(new CheckpointFile(new FileDisk(), dataDir.resolve("peers")));
+    }
+
+    /// The last known address of each node, this one too, without reading the metadata log.
+    public synchronized Set<NodeAddress> knownAddresses() {
+        Set<NodeAddress> all = new LinkedHashSet<>(knownPeers().read());
+        HostPort own = addresses().own();
+        if (own != null) all.add(new NodeAddress(known().identity().nodeId(), own));
+        return all;
+    }
+
+    /// Writes `node.properties` and its copy again unless both are intact.
+    public synchronized void verifyProperties() {
+        PropertiesCopies copies = PropertiesCopies.in(dataDir);
+        if (copies.areIntact()) return;
+        if (copies.isFileDamaged()) damaged().keep(copies.file());
+        rewrite(known());
+    }
+
+    /// Takes the log and the vote of `fetched` instead of the damaged ones. A crash in between leaves no log, which the
+    /// next start repairs again.
+    public synchronized void replaceLogWith(MetadataDirectory fetched) throws IOException {
+        write(known().asJoined());
+        damaged().keep(log());
+        if (Files.exists(log())) Files.move(log(), fetched.dataDir.resolve("replaced"));
+        Files.move(fetched.log(), log());
+        NodeProperties.syncDirectory(dataDir.resolve("metadata"));
+    }
+
     /// Reads the node's identity. Empty if the directory is new.
     ///
-    /// @throws UnusableDataDirectory if the directory belongs to another node, or part of it is missing
+    /// @throws UnusableDataDirectory if the directory belongs to another node
     public synchronized Optional<NodeIdentity> identity(int nodeId) {
         Optional<NodeProperties> found = NodeProperties.read(dataDir, nodeId);
-        if (found.isPresent() && !hasLog(found.get())) {
-            throw new UnusableDataDirectory("the metadata log " + log() + " is missing, but " + dataDir
-                    + " was in use; restore it from a backup, or use an empty --data-dir");
-        }
         properties = found.orElse(null);
         return found.map(NodeProperties::identity);
     }
@@ -120,7 +161,8 @@ public final class MetadataDirectory {
             // In this order, so that after a crash in between, the old log belongs to a directory without a
             // vote.
             write(NodeProperties.ofJoining(identity).with(known().addresses()));
-            Files.move(log(), log().resolveSibling(log().getFileName() + "." + old.directoryId()));
+            if (Files.exists(log()))
+                Files.move(log(), log().resolveSibling(log().getFileName() + "." + old.directoryId()));
             Files.createDirectories(log());
             NodeProperties.syncDirectory(dataDir.resolve("metadata"));
         } catch (IOException e) {
@@ -222,18 +264,6 @@ public final class MetadataDirectory {
                 .setVoterSet(Optional.of(new DynamicVoters(voters).toVoterSet(settings.listener())))
                 .build(new RaftEntry.Serde())) {
             writer.freeze();
-        }
-    }
-
-    /// A bootstrapping node always has a snapshot, and a voter has its quorum state. An observer may have nothing
-    /// yet.
-    private boolean hasLog(NodeProperties found) {
-        if (!Files.isDirectory(log())) return false;
-        if (!found.bootstrapped()) return !found.wasVoter() || Files.exists(quorumState());
-        try (Stream<Path> files = Files.list(log())) {
-            return files.anyMatch(file -> file.toString().endsWith(Snapshots.SUFFIX));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
     }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The file `node.properties` at the top of the data directory, with the node's [identity][NodeIdentity] and its
 /// persistent membership state. A first start writes this file last, so a directory without it has never been used.
+/// [PropertiesCopies] adds a checksum and a second copy.
 ///
 ///     version=2
 ///     cluster.id=4L6g3nShT-eMCtK--X86sw
@@ -79,6 +80,10 @@ public record NodeProperties(
         return new NodeProperties(identity, bootstrapped, true, registeredEpoch, addresses);
     }
 
+    NodeProperties asJoined() {
+        return new NodeProperties(identity, false, wasVoter, registeredEpoch, addresses);
+    }
+
     NodeProperties registeredAt(long epoch) {
         return new NodeProperties(identity, bootstrapped, wasVoter, epoch, addresses);
     }
@@ -106,7 +111,7 @@ public record NodeProperties(
     ///
     /// @throws UnusableDataDirectory if the file cannot be parsed
     public static Optional<NodeProperties> readAny(Path dataDir) {
-        Path file = dataDir.resolve(FILE_NAME);
+        Path file = PropertiesCopies.in(dataDir).best();
         return Files.exists(file) ? Optional.of(parse(file, load(file))) : Optional.empty();
     }
 
@@ -164,7 +169,7 @@ public record NodeProperties(
                     .map(NodeAddress::toString)
                     .collect(Collectors.joining(",", "former.addresses=", "\n"));
         }
-        write(dataDir.resolve(FILE_NAME), text);
+        PropertiesCopies.in(dataDir).write(text);
     }
 
     /// The same for any small file.

@@ -77,7 +77,8 @@ public final class StaleDiskCheck {
         return ofLeader(response).findAny().isPresent();
     }
 
-    private static Stream<DescribeQuorumResponseData.PartitionData> ofLeader(DescribeQuorumResponseData response) {
+    /// The state of the quorum, if the leader sent this response.
+    public static Stream<DescribeQuorumResponseData.PartitionData> ofLeader(DescribeQuorumResponseData response) {
         if (response.errorCode() != 0) return Stream.empty();
         return response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())

@@ -4,11 +4,11 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.directory.RaftEntry;
+import io.chronik.server.quorum.raft.ChronikRaftLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.KafkaRaftClient;
-import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.snapshot.SnapshotReader;
@@ -23,7 +23,8 @@ final class ImageSnapshots {
     private static final int BYTES_PER_APPEND = 1 << 20;
 
     private final KafkaRaftClient<RaftEntry> client;
-    private final RaftLog log;
+    private final ChronikRaftLog log;
+    private final Runnable keepDamaged;
     private final Scheduler background;
     private final SnapshotSchedule schedule;
 
@@ -33,7 +34,13 @@ final class ImageSnapshots {
     private boolean writing;
     private volatile boolean written;
 
-    ImageSnapshots(KafkaRaftClient<RaftEntry> client, RaftLog log, Scheduler background, SnapshotSchedule schedule) {
+    ImageSnapshots(
+            KafkaRaftClient<RaftEntry> client,
+            ChronikRaftLog log,
+            Scheduler background,
+            SnapshotSchedule schedule,
+            Runnable keepDamaged) {
+        this.keepDamaged = keepDamaged;
         this.client = client;
         this.log = log;
         this.background = background;
@@ -59,12 +66,24 @@ final class ImageSnapshots {
             log.maybeClean();
         }
         ClusterImage image = applied.current();
+        if (log.isDamaged() && !writing) replaceDamagedLog(image);
         if (writing || !schedule.due(lastSnapshotIndex, image.appliedIndex())) return;
         writing = true;
         lastSnapshotIndex = image.appliedIndex();
         OffsetAndEpoch id = new OffsetAndEpoch(image.appliedIndex() + 1, lastEpoch);
         long timestamp = lastTimestamp;
         var _ = background.scheduleOnce("write-metadata-snapshot", () -> write(id, timestamp, image));
+    }
+
+    /// Once every entry is applied, the image holds all that the files should. This runs on the Raft thread, so that
+    /// nothing is appended meanwhile.
+    private void replaceDamagedLog(ClusterImage image) {
+        OffsetAndEpoch id = new OffsetAndEpoch(image.appliedIndex() + 1, lastEpoch);
+        if (id.offset() == 0 || id.offset() != log.endOffset().offset()) return;
+        keepDamaged.run();
+        write(client.createSnapshot(id, lastTimestamp).orElseThrow(), image);
+        log.replaceWith(id);
+        lastSnapshotIndex = image.appliedIndex();
     }
 
     private void write(OffsetAndEpoch id, long timestamp, ClusterImage image) {

@@ -1,6 +1,7 @@
 package io.chronik.server.quorum.host;
 
 import io.chronik.log.disk.Disk;
+import io.chronik.server.quorum.directory.RaftProgress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ import org.apache.kafka.server.common.KRaftVersion;
 ///
 /// The library's own store writes the same data as JSON. Reading that would load a JSON library that startup does
 /// not otherwise need.
-record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
+public record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
     private static final int CRC_SIZE_BYTES = Integer.BYTES;
     private static final int HEADER_SIZE_BYTES = CRC_SIZE_BYTES + Short.BYTES;
 
@@ -39,11 +40,19 @@ record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
         }
     }
 
+    /// The stored [rank][RaftProgress#rankOf]: 0 without a file, and -1 for one that cannot be read.
+    public long rank() {
+        try {
+            return readElectionState().map(RaftProgress::rankOf).orElse(0L);
+        } catch (UncheckedIOException unreadable) {
+            return -1;
+        }
+    }
+
     private ElectionState read(ByteBuffer file) throws IOException {
         if (file.remaining() < HEADER_SIZE_BYTES || file.getInt() != crc(file)) {
             throw new IOException(
-                    path + " is damaged: this node may have voted in the current epoch, so it cannot vote again;"
-                            + " restore the file from a backup");
+                    path + " is damaged: this node may have voted in the current epoch, so it cannot vote again");
         }
         short version = file.getShort();
         if (version < QuorumStateData.LOWEST_SUPPORTED_VERSION || version > QuorumStateData.HIGHEST_SUPPORTED_VERSION) {

@@ -6,6 +6,7 @@ import io.chronik.metadata.Command;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
+import io.chronik.server.quorum.MetadataLog.Leader;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressAnnouncements;
@@ -16,6 +17,7 @@ import io.chronik.server.quorum.directory.RaftEntry;
 import io.chronik.server.quorum.directory.RaftLogs;
 import io.chronik.server.quorum.directory.RecoveredLog;
 import io.chronik.server.quorum.directory.UnusableDataDirectory;
+import io.chronik.server.quorum.raft.ChronikRaftLog;
 import io.chronik.server.quorum.raft.WaitForSpaceDisk;
 import io.chronik.server.quorum.transport.NoControllerDiagnosis;
 import io.chronik.server.quorum.transport.RaftPeers;
@@ -50,7 +52,6 @@ import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftClient;
-import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.ReplicaKey;
@@ -92,7 +93,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final Consumer<Throwable> onFatal;
     private final KafkaScheduler background;
     private final WaitForSpaceDisk disk = new WaitForSpaceDisk(new FileDisk());
-    private final RaftLog log;
+    private final ChronikRaftLog log;
+    private final RaftFiles files;
     private final KafkaRaftClient<RaftEntry> client;
     private final Proposals proposals;
     private final ImageSnapshots snapshots;
@@ -161,8 +163,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 client,
                 log,
                 background,
-                SnapshotSchedule.of(identity.nodeId(), settings.sizes().snapshotEntries()));
-        this.client.initialize(Map.of(), new QuorumStateFile(disk, directory.quorumState()), metrics, ignored -> {});
+                SnapshotSchedule.of(identity.nodeId(), settings.sizes().snapshotEntries()),
+                () -> directory.damaged().keep(directory.log()));
+        this.files = new RaftFiles(disk, directory, identity, log, guard::wakeup);
+        this.client.initialize(Map.of(), files, metrics, ignored -> {});
         this.thread = new Thread(this::run, "chronik-raft");
     }
 
@@ -277,6 +281,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     @Override
     public Optional<HostPort> voterAddress(int nodeId) {
         return client.voterNode(nodeId, listener).map(node -> new HostPort(node.host(), node.port()));
+    }
+
+    public RaftFiles files() {
+        return files;
     }
 
     public AddressBook addresses() {

@@ -1,5 +1,6 @@
 package io.chronik.server.quorum.raft;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.LogThreads;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
@@ -8,6 +9,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -20,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -69,6 +72,9 @@ public final class ChronikRaftLog implements RaftLog {
     private final long retentionBytes;
     private boolean dirty;
     private volatile long highWatermark;
+    private volatile boolean isDamaged;
+    private volatile boolean verifiesSnapshots;
+    private Consumer<OffsetAndEpoch> endListener = _ -> {};
 
     private ChronikRaftLog(
             PartitionLog log, SnapshotFiles snapshots, BackgroundExecutor background, long retentionBytes) {
@@ -116,7 +122,7 @@ public final class ChronikRaftLog implements RaftLog {
         if (startOffset() > 0) {
             if (earliest.isEmpty()) {
                 throw new LogDamaged("the metadata log in " + directory + " begins at " + startOffset()
-                        + ", and the snapshot of the earlier entries is missing: restore it from a backup");
+                        + ", and the snapshot of the earlier entries  is missing");
             }
             // Kafka's log starts with a whole segment after a restart.
             advanceStartOffset(earliest.get().offset());
@@ -126,7 +132,7 @@ public final class ChronikRaftLog implements RaftLog {
         long damageEnd = view.damage().getLast().toOffset();
         if (snapshots.latest().isEmpty() || snapshots.latest().get().offset() < damageEnd) {
             throw new LogDamaged("the metadata log in " + directory + " is damaged from offset "
-                    + view.damagedFromOffset() + " to " + damageEnd + ": restore it from a backup");
+                    + view.damagedFromOffset() + " to " + damageEnd);
         }
         deleteBefore(snapshots.latest().get());
     }
@@ -213,6 +219,7 @@ public final class ChronikRaftLog implements RaftLog {
         }
         log.onSynced(task);
         dirty = false;
+        endListener.accept(end());
     }
 
     // ---- Reads ----
@@ -228,8 +235,12 @@ public final class ChronikRaftLog implements RaftLog {
             return new LogFetchInfo(records, new LogOffsetMetadata(slice.baseOffset()));
         } catch (OffsetOutOfRange e) {
             throw new OffsetOutOfRangeException(e.getMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the metadata log at offset " + startOffset, e);
+        } catch (IOException | LogDamaged | LogFailure e) {
+            isDamaged = true;
+            // Only a lagging peer reads these again. It gets the snapshot that is about to replace them.
+            if (isolation == Isolation.UNCOMMITTED && startOffset < highWatermark)
+                return new LogFetchInfo(MemoryRecords.EMPTY, new LogOffsetMetadata(startOffset));
+            throw new UncheckedIOException("cannot read the metadata log at offset " + startOffset, new IOException(e));
         }
     }
 
@@ -297,6 +308,63 @@ public final class ChronikRaftLog implements RaftLog {
         return ID.topicId();
     }
 
+    // ---- Damage ----
+
+    /// The end offset and the epoch of the last entry.
+    public OffsetAndEpoch end() {
+        LogView view = log.view();
+        return snapshots
+                .latest()
+                .filter(id -> id.offset() == view.endOffset())
+                .orElseGet(() -> new OffsetAndEpoch(
+                        view.endOffset(), view.epochAt(view.endOffset() - 1).orElse(NO_EPOCH)));
+    }
+
+    /// `listener` is told each durable [#end] before it is acknowledged, and a lower one before a truncation.
+    public synchronized void reportEndTo(Consumer<OffsetAndEpoch> listener) {
+        endListener = listener;
+        listener.accept(end());
+    }
+
+    /// Compares the files with what the log holds, and returns their size. Any thread; see [#isDamaged].
+    public long verify() {
+        OffsetAndEpoch before = end();
+        RaftFileScan scan = snapshots.scanDirectory();
+        if (!isComplete(snapshots.ids(), scan, before)) verifyWithoutAppends();
+        return scan.sizeBytes();
+    }
+
+    private synchronized void verifyWithoutAppends() {
+        if (!isComplete(snapshots.ids(), snapshots.scanDirectory(), end())) isDamaged = true;
+    }
+
+    private boolean isComplete(List<OffsetAndEpoch> ids, RaftFileScan scan, OffsetAndEpoch end) {
+        return !log.view().damaged()
+                && !scan.hasDamagedSegment()
+                && scan.snapshots().containsAll(ids)
+                && scan.end().equals(end);
+    }
+
+    /// From now on a snapshot is read in full before a peer gets a part of it, and counts as missing if it is damaged.
+    public void verifyServedSnapshots() {
+        verifiesSnapshots = true;
+    }
+
+    /// Whether a read or [#verify] has found damage since the last [#replaceWith].
+    public boolean isDamaged() {
+        return isDamaged;
+    }
+
+    /// Deletes everything but the snapshot `id`, which has just been written and ends where the log ends.
+    public synchronized void replaceWith(OffsetAndEpoch id) {
+        Invariant.check(
+                snapshots.contains(id) && id.offset() == log.view().endOffset(),
+                "the snapshot does not cover the metadata log");
+        log.restartAt(id.offset());
+        snapshots.forgetBefore(id);
+        isDamaged = false;
+    }
+
     // ---- Truncation ----
 
     @Override
@@ -307,7 +375,9 @@ public final class ChronikRaftLog implements RaftLog {
                     + " that this node knows to be committed: the disks of a majority have been lost or"
                     + " restored to an older state");
         }
+        if (offset < log.view().endOffset()) endListener.accept(new OffsetAndEpoch(0, NO_EPOCH));
         log.truncateTo(offset);
+        if (!dirty) endListener.accept(end());
     }
 
     /// A snapshot that is ahead of the log takes its place.
@@ -322,6 +392,7 @@ public final class ChronikRaftLog implements RaftLog {
         highWatermark = offset;
         dirty = false;
         snapshots.forgetBefore(latest.get());
+        endListener.accept(end());
         return true;
     }
 
@@ -349,12 +420,14 @@ public final class ChronikRaftLog implements RaftLog {
 
     @Override
     public Optional<RawSnapshotWriter> createNewSnapshotUnchecked(OffsetAndEpoch id) {
-        return snapshots.contains(id) ? Optional.empty() : Optional.of(snapshots.create(id));
+        return snapshots.contains(id) && !isDamaged ? Optional.empty() : Optional.of(snapshots.create(id));
     }
 
     @Override
     public Optional<RawSnapshotReader> readSnapshot(OffsetAndEpoch id) {
-        return snapshots.read(id);
+        if (!verifiesSnapshots || snapshots.isIntact(id)) return snapshots.read(id);
+        isDamaged = true;
+        return Optional.empty();
     }
 
     @Override

@@ -49,6 +49,10 @@ final class DiskSnapshotReader implements RawSnapshotReader, AutoCloseable {
         return new UnalignedMemoryRecords(read(position, size));
     }
 
+    boolean isWhole() throws IOException {
+        return RaftFileScan.isWholeSnapshot(file);
+    }
+
     private ByteBuffer read(long position, int size) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(sizeBytes - position, 0, size));
         try {

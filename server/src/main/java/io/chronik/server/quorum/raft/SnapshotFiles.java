@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
@@ -53,16 +54,36 @@ final class SnapshotFiles implements AutoCloseable {
     static SnapshotFiles open(Disk disk, Path directory, Executor background) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, directory, background);
         for (String name : disk.list(directory)) {
-            Matcher snapshot = COMPLETE.matcher(name);
-            if (snapshot.matches()) {
-                files.complete.put(
-                        new OffsetAndEpoch(Long.parseLong(snapshot.group(1)), Integer.parseInt(snapshot.group(2))),
-                        new Entry());
+            Optional<OffsetAndEpoch> id = idOf(name);
+            if (id.isPresent()) {
+                files.add(id.get());
             } else if (name.endsWith(PART_SUFFIX) || name.endsWith(DELETED_SUFFIX)) {
                 disk.delete(directory.resolve(name));
             }
         }
         return files;
+    }
+
+    /// Empty unless `name` is that of a complete snapshot.
+    static Optional<OffsetAndEpoch> idOf(String name) {
+        Matcher snapshot = COMPLETE.matcher(name);
+        return snapshot.matches()
+                ? Optional.of(
+                        new OffsetAndEpoch(Long.parseLong(snapshot.group(1)), Integer.parseInt(snapshot.group(2))))
+                : Optional.empty();
+    }
+
+    RaftFileScan scanDirectory() {
+        return RaftFileScan.of(disk, directory);
+    }
+
+    /// Reads the whole snapshot, through the file from which it is served.
+    synchronized boolean isIntact(OffsetAndEpoch id) {
+        try {
+            return !(read(id).orElse(null) instanceof DiskSnapshotReader reader) || reader.isWhole();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return false;
+        }
     }
 
     synchronized Optional<OffsetAndEpoch> latest() {
@@ -112,10 +133,16 @@ final class SnapshotFiles implements AutoCloseable {
     synchronized RawSnapshotWriter create(OffsetAndEpoch id) {
         Path part = directory.resolve(Snapshots.filenameFromSnapshotId(id) + "-" + partCount++ + PART_SUFFIX);
         try {
-            return DiskSnapshotWriter.create(disk, part, path(id), id, () -> add(id));
+            return DiskSnapshotWriter.create(disk, part, path(id), id, () -> onWritten(id));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write snapshot " + part, e);
         }
+    }
+
+    /// The file may have replaced a damaged one, which is still open.
+    private synchronized void onWritten(OffsetAndEpoch id) {
+        Entry replaced = complete.put(id, new Entry());
+        if (replaced != null) Utils.closeQuietly(replaced.reader, "replaced snapshot");
     }
 
     /// Registers a complete snapshot file.

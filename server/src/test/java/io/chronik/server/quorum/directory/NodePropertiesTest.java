@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.files.FileHarm;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressHistory;
@@ -11,12 +12,14 @@ import io.chronik.server.quorum.address.NodeAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodePropertiesTest {
@@ -44,7 +47,7 @@ class NodePropertiesTest {
 
         // Then
         assertThat(NodeProperties.read(dataDir, 7)).contains(written);
-        assertThat(files()).containsExactly(NodeProperties.FILE_NAME);
+        assertThat(files()).containsExactly(NodeProperties.FILE_NAME, PropertiesCopies.COPY_NAME);
     }
 
     @Test
@@ -75,24 +78,6 @@ class NodePropertiesTest {
         assertThat(found.bootstrapped()).isFalse();
         assertThat(found.wasVoter()).isTrue();
         assertThat(found.registeredEpoch()).isEqualTo(42);
-    }
-
-    @Test
-    void aVoterThatLostItsVotesIsRefused() throws Exception {
-        // Given
-        MetadataDirectory directory = new MetadataDirectory(dataDir);
-        directory.join(3, "c");
-        Files.writeString(directory.quorumState(), "votes");
-        directory.becameVoter();
-        assertThat(directory.identity(3)).isPresent();
-
-        // When
-        Files.delete(directory.quorumState());
-
-        // Then
-        assertThatThrownBy(() -> directory.identity(3))
-                .isInstanceOf(UnusableDataDirectory.class)
-                .hasMessageContaining("is missing");
     }
 
     @Test
@@ -160,6 +145,7 @@ class NodePropertiesTest {
         MetadataDirectory directory = new MetadataDirectory(dataDir);
         NodeIdentity first = start(directory);
         Files.delete(dataDir.resolve(NodeProperties.FILE_NAME));
+        Files.delete(dataDir.resolve(PropertiesCopies.COPY_NAME));
 
         // When
         NodeIdentity second = start(directory);
@@ -175,6 +161,7 @@ class NodePropertiesTest {
         MetadataDirectory directory = new MetadataDirectory(dataDir);
         start(directory);
         Files.delete(dataDir.resolve(NodeProperties.FILE_NAME));
+        Files.delete(dataDir.resolve(PropertiesCopies.COPY_NAME));
         Path segment = Files.writeString(directory.log().resolve("00000000000000000000.log"), "precious");
 
         // When
@@ -186,25 +173,6 @@ class NodePropertiesTest {
         assertThat(segment).hasContent("precious");
     }
 
-    @Test
-    void aDirectoryThatLostItsMetadataIsRefused() throws Exception {
-        // Given
-        MetadataDirectory directory = new MetadataDirectory(dataDir);
-        start(directory);
-        try (Stream<Path> files = Files.list(directory.log())) {
-            for (Path file : files.toList()) Files.delete(file);
-        }
-
-        // When
-        List<String> before = files();
-
-        // Then
-        assertThatThrownBy(() -> start(directory))
-                .isInstanceOf(UnusableDataDirectory.class)
-                .hasMessageContaining("is missing");
-        assertThat(files()).isEqualTo(before);
-    }
-
     private List<String> files() throws Exception {
         try (Stream<Path> files = Files.list(dataDir)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
@@ -214,5 +182,56 @@ class NodePropertiesTest {
     /// What a single node does with its directory at every start.
     private static NodeIdentity start(MetadataDirectory directory) {
         return directory.identity(1).orElseGet(() -> directory.bootstrap(1, "c", SETTINGS, List.of()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eitherFileIsRepairedFromTheOther(FileHarm harm) throws Exception {
+        MetadataDirectory directory = new MetadataDirectory(dataDir);
+        NodeIdentity identity = start(directory);
+        for (String name : List.of(NodeProperties.FILE_NAME, PropertiesCopies.COPY_NAME)) {
+            // Given
+            byte[] older = Files.readAllBytes(dataDir.resolve(name));
+            directory.registered(directory.registeredEpoch() + 1);
+            harm.applyTo(dataDir.resolve(name), older);
+
+            // When
+            MetadataDirectory restarted = new MetadataDirectory(dataDir);
+            assertThat(restarted.identity(1)).contains(identity);
+            restarted.verifyProperties();
+
+            // Then
+            assertThat(restarted.registeredEpoch()).isEqualTo(directory.registeredEpoch());
+            assertThat(PropertiesCopies.in(dataDir).areIntact()).isTrue();
+        }
+    }
+
+    @Test
+    void noFlippedBitAndNoTruncationChangesWhatIsRead() throws Exception {
+        start(new MetadataDirectory(dataDir));
+        var written = NodeProperties.read(dataDir, 1);
+        Path file = dataDir.resolve(NodeProperties.FILE_NAME);
+        byte[] intact = Files.readAllBytes(file);
+
+        for (int at = 0; at < intact.length; at++) {
+            byte[] flipped = intact.clone();
+            flipped[at] ^= (byte) (1 << (at % 8));
+            for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, at))) {
+                Files.write(file, damaged);
+                assertThat(NodeProperties.read(dataDir, 1)).isEqualTo(written);
+            }
+        }
+    }
+
+    @Test
+    void whatAnEarlierReleaseWroteAfterARollbackCounts() throws Exception {
+        start(new MetadataDirectory(dataDir));
+        Path file = dataDir.resolve(NodeProperties.FILE_NAME);
+        String text = Files.readString(file);
+
+        Files.writeString(file, text.substring(text.indexOf('#')).replace("epoch=-1", "epoch=9"));
+
+        assertThat(NodeProperties.read(dataDir, 1).orElseThrow().registeredEpoch())
+                .isEqualTo(9);
     }
 }

@@ -157,7 +157,7 @@ class OlderDiskTest {
         return directory;
     }
 
-    private static CompletableFuture<DescribeQuorumResponseData> ask(RaftCluster cluster, HostPort address) {
+    static CompletableFuture<DescribeQuorumResponseData> ask(RaftCluster cluster, HostPort address) {
         List<Member> there = cluster.members().stream()
                 .filter(member -> RaftCluster.address(member.id).equals(address))
                 .toList();

@@ -1,0 +1,6 @@
+/// Finds damage in the metadata log and the vote before the node joins the quorum ([MetadataCheck]), and replaces
+/// them with those of the leader ([MetadataRefetch]). See ADR 0124.
+@NullMarked
+package io.chronik.server.quorum.repair;
+
+import org.jspecify.annotations.NullMarked;
