@@ -259,7 +259,8 @@ final class SegmentRecovery {
     private boolean check(Segment segment, int from, int size, boolean mayBeUnsynced, boolean last) throws IOException {
         checked.add(segment);
         scannedBytes += size - from;
-        long modifiedMs = modifiedMs(segment);
+        // The file's time comes from this machine's clock, which may have been behind the cluster's.
+        long modifiedMs = Math.max(modifiedMs(segment), nowMs);
         Disk.DiskFile file = segment.file().acquire();
         try (BatchScanner scanner = new BatchScanner(file::read, size)) {
             dropCachedPages(file, from);

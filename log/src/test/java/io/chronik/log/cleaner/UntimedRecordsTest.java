@@ -85,6 +85,20 @@ class UntimedRecordsTest {
     }
 
     @Test
+    void areNotExpiredByTheFileTimeOfAClockThatWasBehind() throws IOException {
+        // Given
+        var _ = appendedTwice(deleting());
+        disk.kill();
+        copyWithTime(-RETENTION_MS);
+
+        // When
+        PartitionLog log = logs.open(deleting());
+
+        // Then
+        assertThat(log.deleteOldSegments(2, RETENTION_MS + 1)).isZero();
+    }
+
+    @Test
     void areKeptAsLongAfterAPowerCutThatLeavesATornTail() throws IOException {
         // Given
         PartitionLog log = appendedTwice(deleting());
