@@ -122,7 +122,7 @@ public final class ChronikRaftLog implements RaftLog {
         if (startOffset() > 0) {
             if (earliest.isEmpty()) {
                 throw new LogDamaged("the metadata log in " + directory + " begins at " + startOffset()
-                        + ", and the snapshot of the earlier entries  is missing");
+                        + ", and the snapshot of the earlier entries is missing");
             }
             // Kafka's log starts with a whole segment after a restart.
             advanceStartOffset(earliest.get().offset());
