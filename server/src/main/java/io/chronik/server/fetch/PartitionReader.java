@@ -75,8 +75,11 @@ final class PartitionReader {
     private static FetchedPartition read(
             FetchedPartition partition, LogView log, long limit, int maxBytes, boolean atLeastOne, Client client) {
         long offset = partition.target().fetchOffset();
+        ReadAhead ahead = partition.source().readAhead;
+        PartitionView view = partition.readable();
+        LogSlice verified = ahead == null || view == null ? null : ahead.take(view, offset, limit, maxBytes);
         try {
-            return switch (log.tryRead(offset, limit, maxBytes, atLeastOne)) {
+            return switch (verified != null ? verified : log.tryRead(offset, limit, maxBytes, atLeastOne)) {
                 case LogSlice slice -> {
                     partition.data().setRecords(SliceRecords.orEmpty(slice));
                     if (client.readsCommitted() && slice.sizeBytes() > 0)

@@ -30,6 +30,9 @@ final class SessionPartition implements Runnable {
     private long toldLastStableOffset;
     private long toldLogStartOffset;
 
+    /// Set and taken by the fetches, outside the monitor.
+    volatile @Nullable ReadAhead readAhead;
+
     SessionPartition(SessionTopic topic, FetchTarget target, SessionChanges changes) {
         this.topic = topic;
         this.target = target;

@@ -76,7 +76,8 @@ final class WaitingFetch {
             throw broken;
         }
         if (due) {
-            List<ReadAhead> next = onDiskReader ? ReadAhead.after(results, terms.client()) : List.of();
+            List<ReadAhead> next =
+                    onDiskReader ? ReadAhead.after(results, terms.client(), context.timers::nowMs) : List.of();
             List<FetchedPartition> partitions = session.complete(turn, results, terms);
             onEnd.run();
             context.responder.respond(request, session.id(), partitions);
