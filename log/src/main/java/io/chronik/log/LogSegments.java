@@ -204,6 +204,11 @@ final class LogSegments {
         return all.isEmpty() ? 0 : sizeOf(all.subList(0, all.size() - 1));
     }
 
+    /// Lets the last segment take appends again, as after a restart.
+    void unroll() {
+        rolled = false;
+    }
+
     /// Rolls the active segment if it is too old, without waiting for an append.
     void rollWhenOld(LogSettings settings, long nowMs) {
         Segment last = last();

@@ -101,7 +101,12 @@ final class RepairDriver {
         // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
         if (unseen.isPresent() || !done.left().isEmpty())
             context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
+        // The commit journal goes on from the old file's size.
+        boolean staysActive = done.source().equals(segments.last())
+                && done.left().isEmpty()
+                && swap.sizeBytes() == done.source().sizeBytes();
         List<Path> old = segments.replace(sources, swap);
+        if (staysActive) segments.unroll();
         context.damage().onRewritten(done.source().baseOffset(), done.left());
         extent.onRepaired(done);
         swap.finish(context.files(), Optional.of(before), Optional.of(extent.epochs()));

@@ -22,7 +22,7 @@ final class ReplicaFiles {
             for (Path file : files.filter(path -> path.toString().endsWith(".log"))
                     .sorted()
                     .toList()) {
-                segments.add(withoutZeros(Files.readAllBytes(file)));
+                segments.add(Files.readAllBytes(file));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -34,7 +34,7 @@ final class ReplicaFiles {
             System.arraycopy(bytes, 0, all, at, bytes.length);
             at += bytes.length;
         }
-        return all;
+        return withoutZeros(all); // Only the last segment has such space, and replicas can roll at different offsets.
     }
 
     /// Batches end with a record's count of headers, which may be zero too, so both copies lose the same few bytes.
