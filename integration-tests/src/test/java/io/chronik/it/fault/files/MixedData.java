@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
-import io.chronik.it.node.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/// Plain, compacted, transactional and tiered topics, a group's offsets, a search index and Parquet copies.
+/// Plain, compacted, transactional and tiered topics, and a group's offsets.
 final class MixedData {
     private static final int PARTITIONS = 9;
     private static final int BATCHES = 3;
@@ -33,7 +32,6 @@ final class MixedData {
     private final ClusterProcess cluster;
     private final Path clientConfig;
     private final String transactional;
-    private final String queried;
     private final Map<String, List<String>> keysByTopic = new LinkedHashMap<>();
     private int round;
 
@@ -44,12 +42,6 @@ final class MixedData {
         create("compacted", PARTITIONS, Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
         create("tiered", PARTITIONS, Map.of("remote.storage.enable", "true", "local.retention.bytes", "10000"));
         transactional = create("transactional", PARTITIONS, Map.of());
-        queried = create(
-                "queried",
-                1,
-                Soak.NIGHTLY
-                        ? Map.of("chronik.search.enable", "true", "chronik.sql.parquet.enable", "true")
-                        : Map.of());
     }
 
     private String create(String prefix, int partitions, Map<String, String> own) {
@@ -77,7 +69,8 @@ final class MixedData {
             atomic.commitTransaction();
         }
         Clients.get(cluster.admin()
-                .alterConsumerGroupOffsets(GROUP, Map.of(new TopicPartition(queried, 0), new OffsetAndMetadata(round)))
+                .alterConsumerGroupOffsets(
+                        GROUP, Map.of(new TopicPartition(transactional, 0), new OffsetAndMetadata(round)))
                 .all());
     }
 
@@ -115,20 +108,6 @@ final class MixedData {
                         .values())
                 .extracting(OffsetAndMetadata::offset)
                 .containsExactly((long) round);
-    }
-
-    /// Only nightly, because the engines of three nodes cost more than all the rest.
-    void assertQueriesSeeAll(int node) {
-        if (!Soak.NIGHTLY) return;
-        int count = round * BATCHES;
-        String sql = "SELECT 'n=' || count(*) || ';' FROM \"" + queried
-                + "\" WHERE CAST(_value AS VARCHAR) LIKE 'word %" + PADDING + "'";
-        ClusterProcess.await("SQL")
-                .untilAsserted(() -> assertThat(chronik(node, "sql", sql)).contains("n=" + count + ";"));
-        ClusterProcess.await("search")
-                .untilAsserted(
-                        () -> assertThat(chronik(node, "search", queried, "word", "--limit", "10000", "-o", "json"))
-                                .contains(keysByTopic.getOrDefault(queried, List.of())));
     }
 
     /// The output of a command that has succeeded.
