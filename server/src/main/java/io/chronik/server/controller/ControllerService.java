@@ -73,7 +73,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerTimeouts timeouts;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
-    private final LogEnds logEnds = new LogEnds();
+    private volatile LogEnds logEnds = new LogEnds();
 
     /// By node id, from the heartbeats of this term.
     private final Map<Integer, DiskReport> disks = new ConcurrentHashMap<>();
@@ -287,6 +287,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         leadingEpoch = epoch;
         Term term = new Term(epoch);
         NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, timeouts);
+        logEnds = nodes.logEnds();
         ControllerTasks.Voters voters =
                 ControllerTasks.Voters.of(raft, identity.internalClusterId(), settings.brokerProperties());
         BalancerTask balancer = new BalancerTask(lane, term::decideOffLane, this::diskReports, settings, catalog);

@@ -11,6 +11,7 @@ import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeLifecycle.Registered;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.metadata.controller.partitions.LogEnds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class NodeSupervision {
     private final ConfigCatalog catalog;
     private final NodeLiveness liveness;
     private final HandOvers handOvers;
+    private final LogEnds logEnds = new LogEnds();
     /// For each node in controlled shutdown, the index by which its partitions have new leaders.
     private final Map<Integer, Long> shutdownIndexes = new HashMap<>();
     /// The last epoch that was logged for each node.
@@ -97,6 +99,10 @@ final class NodeSupervision {
         return liveness;
     }
 
+    LogEnds logEnds() {
+        return logEnds;
+    }
+
     HandOvers handOvers() {
         return handOvers;
     }
@@ -104,6 +110,7 @@ final class NodeSupervision {
     CompletableFuture<Registered> register(NodeRegistration process) {
         CompletableFuture<Registered> registered = decisions.decide(newest -> {
             Decision<Registered> decision = lifecycle(newest).register(process, liveness::isHeard);
+            logEnds.onHeard(process.nodeId());
             liveness.onRegistering(process.nodeId(), decision.reply().epoch(), lane.nowMs());
             return decision;
         });
@@ -139,6 +146,7 @@ final class NodeSupervision {
 
     CompletableFuture<BrokerHeartbeatResponseData> heartbeat(BrokerHeartbeatRequestData heartbeat, long connection) {
         NodeImage node = NodeLifecycle.checked(decisions.newest(), heartbeat.brokerId(), heartbeat.brokerEpoch());
+        logEnds.onHeard(node.id());
         boolean caughtUp = liveness.onHeartbeat(
                 node.id(), node.epoch(), connection, heartbeat.currentMetadataOffset(), lane.nowMs());
         Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, heartbeat, caughtUp);
@@ -248,6 +256,7 @@ final class NodeSupervision {
         Optional<NodeImage> present =
                 decisions.newest().node(expired.node()).filter(node -> node.epoch() == expired.epoch());
         if (present.isEmpty()) return;
+        logEnds.onSilent(expired.node());
         if (!present.get().fenced()) {
             LOG.atWarn()
                     .addKeyValue("node", expired.node())

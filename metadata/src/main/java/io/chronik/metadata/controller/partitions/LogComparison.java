@@ -7,6 +7,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class LogComparison {
 
     private final ClusterImage image;
     private final Waits waits;
+    private final EffectiveConfig configs;
     private final ElrPolicy policy;
     private final Predicate<TopicImage> uncleanAllowed;
     private final List<String> unconfirmed = new ArrayList<>();
@@ -39,7 +41,8 @@ public final class LogComparison {
     public LogComparison(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, Waits waits) {
         this.image = image;
         this.waits = waits;
-        this.policy = new ElrPolicy(image, settings.effective(catalog, image));
+        this.configs = settings.effective(catalog, image);
+        this.policy = new ElrPolicy(image, configs);
         this.uncleanAllowed = UncleanElection.allowed(catalog, image, settings);
     }
 
@@ -49,13 +52,15 @@ public final class LogComparison {
         for (PartitionKey key : partitions) {
             PartitionImage state = key.in(image).orElse(null);
             if (state == null || state.hasLeader() || state.elr().isEmpty()) continue;
-            elect(image.topic(key.topicId()).orElseThrow(), key.partition(), state, ends.of(key, state, image))
+            elect(image.topic(key.topicId()).orElseThrow(), key, state, ends)
                     .ifPresent(election -> batches.add(key.topicId(), election));
         }
         return new Decision<>(batches.commands(), List.copyOf(unconfirmed));
     }
 
-    private Optional<Command.Election> elect(TopicImage topic, int index, PartitionImage state, List<LogEnd> logs) {
+    private Optional<Command.Election> elect(TopicImage topic, PartitionKey key, PartitionImage state, LogEnds ends) {
+        int index = key.partition();
+        List<LogEnd> logs = ends.of(key, state, image);
         long live = state.replicas().stream()
                 .filter(node -> image.node(node).filter(NodeImage::mayLead).isPresent())
                 .count();
@@ -67,12 +72,12 @@ public final class LogComparison {
         LogEnd best = best(state, logs).orElse(null);
         if (best != null && isConfirmed(state, candidates))
             return Optional.of(clean(topic, index, state, best, candidates));
-        if (uncleanAllowed.test(topic)) {
+        if (uncleanAllowed.test(topic) || (isConfirmed(state, candidates) && acceptsLostWrites(topic))) {
             return hasWaited
                     ? new PartitionElections(image, uncleanAllowed).unclean(index, state, logs)
                     : Optional.empty();
         }
-        if (best == null || !mayLeadAlone(best)) return Optional.empty();
+        if (best == null || !mayLeadAlone(best, state, ends)) return Optional.empty();
         unconfirmed.add(topic.name() + "-" + index);
         return Optional.of(clean(topic, index, state, best, candidates));
     }
@@ -83,8 +88,19 @@ public final class LogComparison {
     }
 
     /// A node that stays away is taken for the one bad machine, unless this log shows that its own machine is.
-    private boolean mayLeadAlone(LogEnd log) {
-        return waits.absentMs() >= 0 && log.waitedMs() >= waits.absentMs() && log.isIntact();
+    private boolean mayLeadAlone(LogEnd log, PartitionImage state, LogEnds ends) {
+        return waits.absentMs() >= 0
+                && log.waitedMs() >= waits.absentMs()
+                && log.isIntact()
+                && state.candidates().stream().allMatch(node -> node == log.node() || ends.isAbsent(node));
+    }
+
+    /// Without fsync, a power failure can take committed records from every candidate.
+    private boolean acceptsLostWrites(TopicImage topic) {
+        return configs.topicValue(topic.name(), "chronik.durability")
+                .orElse("")
+                .strip()
+                .equals("page-cache");
     }
 
     /// The best candidate. Empty if each lacks records that some replica knows to be committed.

@@ -203,7 +203,9 @@ public final class PartitionElections {
     /// Eligible replicas stay until a leader has shown that it is alive, by changing the ISR itself.
     private Elr elr(TopicImage topic, PartitionImage before, List<Integer> isr) {
         if (!before.elr().isEmpty()) return before.outside(isr);
-        return policy == null || isr.equals(before.isr()) ? Elr.NONE : policy.after(topic, before, isr);
+        if (policy == null || isr.equals(before.isr())) return Elr.NONE;
+        // The last member may have lost power too. If it is alive, it clears the list.
+        return isr.size() == 1 && ElrPolicy.isEnabled(image) ? before.outside(isr) : policy.after(topic, before, isr);
     }
 
     private boolean canKeepLeading(int member, PartitionImage before) {

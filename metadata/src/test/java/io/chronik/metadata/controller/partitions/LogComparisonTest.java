@@ -93,6 +93,8 @@ class LogComparisonTest {
 
     @Test
     void aSingleCandidateLeadsOnlyAfterTheWaitAndOnlyIfItIsIntact() {
+        logs.onSilent(2);
+        logs.onSilent(3);
         crashAllAndStart(1);
         report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 0, ABSENT_MS - 1));
         report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 70, ABSENT_MS));
@@ -101,6 +103,47 @@ class LogComparisonTest {
         report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 0, ABSENT_MS));
 
         assertThat(state().leader()).isEqualTo(1);
+    }
+
+    @Test
+    void aCandidateWaitsHoweverLongAnotherRecovers() {
+        crashAllAndStart(1);
+        logs.onSilent(2);
+        logs.onSilent(3);
+        logs.onHeard(2);
+
+        report(new LogEnd(1, state().leaderEpoch(), 0, 90, 50, 0, 10 * ABSENT_MS));
+
+        assertThat(state().hasLeader()).isFalse();
+    }
+
+    @Test
+    void theLastMemberIsComparedUnlessItWasAliveAlone() {
+        configure("min.insync.replicas", "1");
+        fence(3);
+        fence(2);
+        start(1, -1);
+        report(1, 0, 90, 50);
+        assertThat(state().hasLeader()).isFalse();
+
+        start(2, -1);
+        report(1, 0, 90, 50);
+        report(2, 0, 100, 50);
+
+        assertThat(state().leader()).isEqualTo(2);
+    }
+
+    @Test
+    void withoutFsyncTheBestLogLeadsIfAllCandidatesLostRecords() {
+        configure("chronik.durability", "page-cache");
+        fence(3);
+        crashAllAndStart(1, 2, 3);
+
+        report(1, 0, 40, 40);
+        report(2, 0, 45, 40);
+        report(new LogEnd(3, state().leaderEpoch(), 0, 50, 50, 0, LIVE_MS));
+
+        assertThat(state().leader()).isEqualTo(3);
     }
 
     @Test
@@ -149,6 +192,8 @@ class LogComparisonTest {
         configure("min.insync.replicas", "1");
         fence(3);
         fence(2);
+        image = image.apply(new Command.UpdateIsr(
+                KEY.topicId(), 0, List.of(1), state().leaderEpoch(), state().partitionEpoch() + 1));
         start(1, -1);
         unfence(2);
         unfence(3);
