@@ -695,7 +695,7 @@ final class SegmentedLog implements PartitionLog {
         synced.release();
         context.directory().release();
         boolean isKnown = failed == null && synced.endOffset() == extent.end();
-        if (isKnown && !checkpoints.isCurrent(extent.end())) checkpoints.onClosed(image());
+        if (isKnown && (view.damaged() || !checkpoints.isCurrent(extent.end()))) checkpoints.onClosed(image());
         checkpoints.stop();
         segments.retire();
         onClosed.accept(this);

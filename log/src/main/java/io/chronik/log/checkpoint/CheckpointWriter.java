@@ -84,6 +84,11 @@ public final class CheckpointWriter {
     synchronized void onClosed(Image image) {
         PartitionDirectory directory = files.directory();
         if (image.checkpoint.recoveryPoint() < writtenPoint || !directory.isCreated()) return;
+        if (!image.checkpoint.damage().isEmpty()) {
+            // At the same recovery point the log's own files win, and they may be from before the damage.
+            write(image, Sync.BEFORE_RENAME);
+            return;
+        }
         if (!closedLogs.add(directory.topicId(), directory.partition(), closed(image))) {
             write(image, Sync.LATER);
             return;

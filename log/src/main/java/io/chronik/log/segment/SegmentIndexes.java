@@ -61,6 +61,7 @@ public final class SegmentIndexes {
             if (stored.isPresent()) return stored.get();
         }
         SegmentIndex rebuilt = rebuild(segment);
+        if (segment.isOutdated()) return rebuilt; // Its file names may belong to its replacement.
         LOG.atInfo()
                 .addKeyValue("segment", segment.file().path())
                 .addKeyValue("entries", rebuilt.offsets().count())

@@ -313,6 +313,22 @@ class SegmentRepairTest {
     }
 
     @Test
+    void anIdleLogRemembersItsDamageWhenItIsOpenedAgain() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.checkpoint();
+        own.flipAt(10);
+        assertThatThrownBy(own::values).isInstanceOf(LogDamaged.class);
+
+        // When
+        own.log.close();
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damagedFromOffset()).isEqualTo(10);
+    }
+
+    @Test
     void aScrubRewritesEveryOtherFile() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();

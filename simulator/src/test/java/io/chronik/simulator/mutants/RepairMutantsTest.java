@@ -88,6 +88,13 @@ class RepairMutantsTest {
                         "aCompactedLogEndsAtWritesThatAPowerCutLost"),
                 Arguments.of(
                         mutant(
+                                "a closed log forgets its damage",
+                                "CheckpointWriter",
+                                "!image.checkpoint.damage().isEmpty()",
+                                "false"),
+                        "anIdleLogRemembersItsDamageWhenItIsOpenedAgain"),
+                Arguments.of(
+                        mutant(
                                 "a gap in the journal is a torn tail",
                                 "JournalReplay",
                                 "missingCount(needed) > 0",
