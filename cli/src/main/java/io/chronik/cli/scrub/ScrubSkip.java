@@ -42,7 +42,7 @@ final class ScrubSkip extends ClientCommand {
     @Parameters(index = "3", paramLabel = "LAST", description = "The last offset to skip.")
     private long lastOffset;
 
-    @Option(names = "--force", description = "Skip them although a replica is down, which may have them.")
+    @Option(names = "--force", description = "Skip them although a replica or the object store is down.")
     private boolean force;
 
     @Option(

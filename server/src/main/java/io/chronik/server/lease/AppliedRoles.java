@@ -34,9 +34,9 @@ public final class AppliedRoles {
                 TopicImage topic = delta.after().topicsById().get(id);
                 if (topic == null) continue;
                 for (int index : delta.partitionsOf(id)) {
-                    int epoch = topic.partitions().get(index).partitionEpoch();
+                    int epoch = topic.partitions().get(index).leaderEpoch();
                     replicas.find(new TopicIdPartition(id, index, topic.name()))
-                            .filter(replica -> replica.view().assignment().partitionEpoch() < epoch)
+                            .filter(replica -> replica.view().assignment().leaderEpoch() < epoch)
                             .ifPresent(replica ->
                                     turns.add(CompletableFuture.runAsync(() -> {}, replica.lane()::execute)));
                 }

@@ -27,8 +27,8 @@ final class RepairRound {
     private static final Logger LOG = LoggerFactory.getLogger(RepairRound.class);
 
     /// The offsets [fromOffset, toOffset) that an operator has given up.
-    record Skip(long fromOffset, long toOffset) {
-        static final Skip NONE = new Skip(0, 0);
+    record Skip(long fromOffset, long toOffset, boolean force) {
+        static final Skip NONE = new Skip(0, 0, false);
     }
 
     private final Repairs.Context context;
@@ -136,7 +136,8 @@ final class RepairRound {
             case RangeSearch.Missing(long nextOffset, RangeSearch.Reason reason) -> {
                 reasons.merge(range, reason, (one, other) -> one.compareTo(other) > 0 ? one : other);
                 if (reason == RangeSearch.Reason.DELETED) deletedOffset = nextOffset;
-                else skip(repair, Math.max(offset, skip.fromOffset), Math.min(nextOffset, skip.toOffset));
+                else if (skip.force || reason == RangeSearch.Reason.NO_COPY)
+                    skip(repair, Math.max(offset, skip.fromOffset), Math.min(nextOffset, skip.toOffset));
                 yield nextOffset;
             }
         };

@@ -133,10 +133,11 @@ public final class Repairs {
 
     /// Gives up the records in [fromOffset, toOffset) that are damaged in the local replica and that no reachable
     /// source has. Completes with the number of those offsets.
-    public CompletableFuture<Long> skip(TopicIdPartition id, long fromOffset, long toOffset) {
+    public CompletableFuture<Long> skip(TopicIdPartition id, long fromOffset, long toOffset, boolean force) {
         Partition partition = context.registry.find(id).orElse(null);
         if (partition == null) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
-        SkipRequest request = new SkipRequest(new RepairRound.Skip(fromOffset, toOffset), new CompletableFuture<>());
+        SkipRequest request =
+                new SkipRequest(new RepairRound.Skip(fromOffset, toOffset, force), new CompletableFuture<>());
         context.lane.execute(() -> {
             Entry entry = entryOf(partition);
             entry.skips.add(request);

@@ -56,7 +56,8 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
         return repairs.skip(
                         new TopicIdPartition(topicId, skip.partition(), skip.topic()),
                         skip.firstOffset(),
-                        skip.lastOffset() + 1)
+                        skip.lastOffset() + 1,
+                        skip.force())
                 .join();
     }
 

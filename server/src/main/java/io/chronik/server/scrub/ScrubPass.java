@@ -28,7 +28,9 @@ final class ScrubPass {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
     private static final int MAX_DISPUTES = 100;
-    private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 10;
+    /// How many steps to wait for a replica that is being opened again.
+    private static final int MAX_WAITS = 20;
 
     private final int nodeId;
     private final PartitionRegistry registry;
@@ -43,6 +45,7 @@ final class ScrubPass {
     private long endOffset = Long.MAX_VALUE;
 
     private int failures;
+    private int waits;
 
     ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ScrubState from) {
         this.nodeId = nodeId;
@@ -62,6 +65,11 @@ final class ScrubPass {
         return remaining.isEmpty();
     }
 
+    /// Whether the last step must be repeated after a pause.
+    boolean isRetrying() {
+        return failures > 0 || waits > 0;
+    }
+
     ScrubState position(ScrubState state) {
         return state.at(remaining.firstKey(), offset);
     }
@@ -72,6 +80,9 @@ final class ScrubPass {
         long bytes = 0;
         try {
             Partition partition = registry.find(id).orElse(null);
+            if (partition == null && registry.offlineCount() > 0 && ++waits < MAX_WAITS) return 0;
+            if (waits == MAX_WAITS) unreadable.add(id);
+            waits = 0;
             if (partition == null) endOffset = 0;
             else bytes = verify(id, partition.view());
             failures = 0;

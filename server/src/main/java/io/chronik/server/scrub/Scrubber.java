@@ -19,6 +19,7 @@ final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     private static final long SAVE_MS = 60_000;
     private static final long STOP_MS = 1_000;
+    private static final long RETRY_MS = 500;
     /// What a step costs at least, because it opens files.
     private static final long MIN_STEP_BYTES = 64 << 10;
 
@@ -98,11 +99,12 @@ final class Scrubber implements AutoCloseable {
 
     /// Waits for the throttle. Returns null when this thread must end.
     private synchronized @Nullable ScrubPass next(ByteRateLimiter limiter) throws InterruptedException {
+        long retryAtMs = uptimeMs.getAsLong() + (pass != null && pass.isRetrying() ? RETRY_MS : 0);
         while (pass != null && !pass.isDone()) {
             state = pass.position(state);
             if (closed || (!requested && settings.intervalMs().getAsLong() < 0)) break;
             limiter.setRate(settings.bytesPerSecond().getAsLong(), uptimeMs.getAsLong());
-            long pauseMs = limiter.usedUpForMs(uptimeMs.getAsLong());
+            long pauseMs = Math.max(limiter.usedUpForMs(uptimeMs.getAsLong()), retryAtMs - uptimeMs.getAsLong());
             if (pauseMs == 0) return pass;
             wait(pauseMs);
         }

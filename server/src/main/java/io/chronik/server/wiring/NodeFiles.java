@@ -4,6 +4,9 @@ import io.chronik.server.quorum.address.NodeAddress;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +19,17 @@ final class NodeFiles implements AutoCloseable {
 
     private final NodeResources resources;
     private final MetadataQuorum quorum;
+    /// A check can wait for the Raft thread, which waits for space on a full disk. That must not hold up retention.
+    private final ThreadPoolExecutor checks = new ThreadPoolExecutor(
+            0,
+            1,
+            100,
+            TimeUnit.MILLISECONDS,
+            new ArrayBlockingQueue<>(2),
+            Thread.ofPlatform().name("chronik-node-files").daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     private long readAheadBytes;
-    private boolean isClosed;
 
     NodeFiles(NodeResources resources, MetadataQuorum quorum) {
         this.resources = resources;
@@ -28,28 +40,30 @@ final class NodeFiles implements AutoCloseable {
     void start() {
         resources.lifecycle().onStop(this);
         resources.node().context().health().add(this::findings);
-        resources.lanes().every(INTERVAL_MS, this::onInterval);
+        resources.lanes().every(INTERVAL_MS, () -> checks.execute(this::onInterval));
         quorum.controller().addListener(delta -> {
-            if (!delta.nodes().isEmpty()) resources.lanes().workers().execute(this::storePeers);
+            if (!delta.nodes().isEmpty()) checks.execute(this::storePeers);
         });
     }
 
     /// Reads all of them, and returns the size of the metadata. Blocks on the disk.
-    synchronized long verify() {
-        if (isClosed) return 0;
+    private long verify() {
         resources.directory().verifyProperties();
         resources.node().tls().ofCluster().verifyFiles();
         storePeers();
         return quorum.files().verify();
     }
 
-    private synchronized void onInterval() {
+    private void onInterval() {
         readAheadBytes -= BYTES_PER_INTERVAL;
-        if (readAheadBytes <= 0) readAheadBytes = verify();
+        try {
+            if (readAheadBytes <= 0 && !checks.isShutdown()) readAheadBytes = verify();
+        } catch (RuntimeException e) {
+            LOG.atWarn().setCause(e).log("could not check the metadata files; will retry");
+        }
     }
 
-    private synchronized void storePeers() {
-        if (isClosed) return;
+    private void storePeers() {
         String listener = resources.config().listeners().internal().name();
         List<NodeAddress> peers = quorum.image().current().nodes().values().stream()
                 .filter(node -> node.id() != resources.config().nodeId())
@@ -73,7 +87,12 @@ final class NodeFiles implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
+    public void close() {
+        checks.shutdown();
+        try {
+            var _ = checks.awaitTermination(2, TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -34,7 +34,7 @@ public final class MetadataRefetch {
     private static final long PAUSE_MS = 200;
     private static final long STALLED_S = 60;
     /// How often the node looks for a silent voter before it gives up its seat.
-    private static final int PATIENT_ATTEMPTS = 25;
+    private static final int PATIENT_ATTEMPTS = 3_000;
 
     private final NodeIdentity identity;
     private final MetadataDirectory directory;
@@ -79,7 +79,10 @@ public final class MetadataRefetch {
 
     private Optional<NodeIdentity> onReport(PartitionData report) {
         if (first == null || first.leaderEpoch() != report.leaderEpoch()) first = report;
-        return switch (LeaderProof.of(identity.nodeId(), first, report)) {
+        LeaderProof proof = LeaderProof.of(identity.nodeId(), first, report);
+        boolean mayHaveVoted = directory.wasVoter()
+                || report.currentVoters().stream().anyMatch(voter -> voter.replicaId() == identity.nodeId());
+        return switch (proof == LeaderProof.MAJORITY && !mayHaveVoted ? LeaderProof.ALL_VOTERS : proof) {
             case NONE -> Optional.empty();
             case MAJORITY -> ++attemptsWithMajority < PATIENT_ATTEMPTS ? Optional.empty() : Optional.of(rejoin());
             case ALL_VOTERS ->
