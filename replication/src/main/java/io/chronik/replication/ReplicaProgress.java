@@ -224,8 +224,7 @@ final class ReplicaProgress {
     }
 
     private boolean moveHighWatermark() {
-        if (!hasEnoughInSync() || isr.isEmpty()) return false;
-        if (hasElr) return false;
+        if (!hasEnoughInSync() || hasElr || isr.isEmpty()) return false;
         long reached = smallestDurableEnd(isr);
         for (IsrProposal proposal : open) reached = Math.min(reached, smallestDurableEnd(proposal.replicas()));
         if (reached <= highWatermark) return false;

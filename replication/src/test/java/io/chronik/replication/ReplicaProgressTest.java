@@ -104,6 +104,15 @@ class ReplicaProgressTest {
     }
 
     @Test
+    void highWatermarkStandsStillWhileOthersAreEligible() {
+        ReplicaProgress progress = progress(List.of(1), 1, 5);
+
+        progress.setHasElr(true);
+
+        assertThat(progress.advanceSelf(10)).isFalse();
+    }
+
+    @Test
     void highWatermarkNeverMovesBack() {
         // Given
         ReplicaProgress progress = progress(List.of(1), 1, 0);

@@ -29,13 +29,13 @@ class BalancingMutantsTest {
                         "Obstacles",
                         "return inactiveNode(image).or(() -> drain(image))",
                         "return drain(image)",
-                        7L),
+                        1L),
                 mutant(
                         "a stale plan overrides an operator's reassignment",
                         "Balancer",
                         "state == null || state.moving() || !state.replicas().equals(move.from())",
                         "state == null",
-                        7L),
+                        42L),
                 mutant(
                         "a move ends before its new replica is in sync",
                         "Reassignments",

@@ -29,7 +29,8 @@ class ClockMutantsTest {
                         "retention does not wait for a second clock",
                         "ClusterClock",
                         "if (!isConfirmed) return UNCONFIRMED;",
-                        ""),
+                        "",
+                        1_000_077L),
                 mutant(
                         "the latest clock decides",
                         "ClusterClock",

@@ -25,27 +25,32 @@ class ElectionMutantsTest {
                         "a replica is believed after an unclean start",
                         "NodeLifecycle",
                         "before.get().epoch() == process.cleanEpoch()",
-                        "true"),
+                        "true",
+                        1_000_006L),
                 mutant(
                         "the first candidate that returns leads",
                         "LogComparison",
                         "Math.min(2, state.candidates().size())",
-                        "1"),
+                        "1",
+                        1_000_007L),
                 mutant(
                         "the shorter log wins",
                         "LogComparison",
                         ".thenComparingLong(LogEnd::endOffset)",
-                        ".thenComparingLong(log -> -log.endOffset())"),
+                        ".thenComparingLong(log -> -log.endOffset())",
+                        1_000_017L),
                 mutant(
                         "a crashed replica stays eligible",
                         "Elr",
                         "if (!eligible.contains(node)) return this;",
-                        "if (true) return this;"),
+                        "if (true) return this;",
+                        1_000_065L),
                 mutant(
                         "a replica that lagged becomes eligible",
                         "PartitionImage",
                         "isr.contains(node) || elr.eligible().contains(node)",
-                        "!elr.lastKnown().contains(node)"));
+                        "!elr.lastKnown().contains(node)",
+                        1_000_003L));
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class HandOverMutantsTest {
                         "LeaseGate",
                         "StaleResponses.resets(response)",
                         "StaleResponses.resets(response) && !lease.use()",
-                        9L),
+                        19L),
                 mutant(
                         "a response outlives the role that it was made in",
                         "KeptRoles",
@@ -62,7 +62,7 @@ class HandOverMutantsTest {
                         "HandOverPolicy",
                         "if (broken.isEmpty()) return suspects;",
                         "if (true) return suspects;",
-                        3L),
+                        13L),
                 mutant(
                         "a node hands over although the others are as bad",
                         "HandOverPolicy",

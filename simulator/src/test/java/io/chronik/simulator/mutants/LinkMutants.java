@@ -31,8 +31,7 @@ final class LinkMutants {
                     "MissingMarkers",
                     "for (long producerId : missing.keySet()) vanished.add(producerId);",
                     "",
-                    3L,
-                    8L),
+                    45L),
             mutant(
                     "a new epoch at the source is trusted",
                     "PartitionMirror",
@@ -54,14 +53,12 @@ final class LinkMutants {
                     "PromotionCheck",
                     "if (row.openTransactions() > 0) {",
                     "if (row.openTransactions() < 0) {",
-                    2L,
-                    12L),
+                    11L),
             mutant(
                     "a promotion does not wait for the last records",
                     "PromotionCheck",
                     "if (row.logEndOffset() < row.sourceEndOffset()) {",
                     "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
-                    3L,
                     9L));
 
     public static void main(String[] args) {

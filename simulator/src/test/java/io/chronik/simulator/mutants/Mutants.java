@@ -34,7 +34,8 @@ final class Mutants {
                         "diverged followers are not cut",
                         "Leading",
                         "if (position.lastFetchedEpoch() >= 0) {",
-                        "if (position.fetchOffset() < 0) {"),
+                        "if (position.fetchOffset() < 0) {",
+                        3L),
                 mutant(
                         "a shrunk in-sync set counts before it is committed",
                         "ReplicaProgress",
@@ -45,7 +46,7 @@ final class Mutants {
                         "ReplicaProgress",
                         "for (IsrProposal proposal : open) reached =",
                         "for (IsrProposal proposal : List.<IsrProposal>of()) reached =",
-                        4L),
+                        6L),
                 mutant(
                         "the leader counts what it has not synced",
                         "Leading",
@@ -56,17 +57,17 @@ final class Mutants {
                         "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= 0;"),
-                new Mutant(
+                mutant(
                         "a replica joins below the beginning of the leader's epoch",
                         "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= highWatermark;",
-                        List.of(100L)),
+                        209L),
                 mutant("the first fetch does not wait for a sync", "Following", """
                     void begin() {
                             syncThenFetch();""", """
                     void begin() {
-                            fetch(replica.log.view());""", 6L),
+                            fetch(replica.log.view());""", 11L),
                 mutant("no fetch waits for a sync", "Following", "if (replica.syncIfNeeded()) return;", ""),
                 mutant(
                         "a late answer is taken",
@@ -78,7 +79,7 @@ final class Mutants {
                 mutant(
                         "committed with too few in sync",
                         "ReplicaProgress",
-                        "if (!hasEnoughInSync() || isr.isEmpty()) return false;",
+                        "if (!hasEnoughInSync() || hasElr || isr.isEmpty()) return false;",
                         "if (isr.isEmpty()) return false;"),
                 mutant(
                         "a change of settings forgets who is open",
@@ -90,14 +91,12 @@ final class Mutants {
                         replica.become(anew);
                         anew.advanceSelf();
                     }""",
-                        174L),
+                        132L),
                 mutant(
                         "a new leader says at once where the log ends",
                         "Leading",
                         "return progress.highWatermark() >= electedEnd;",
                         "return progress.highWatermark() >= 0;",
-                        12L,
-                        13L,
                         14L),
                 mutant(
                         "a new leader takes its followers for caught up",
@@ -109,26 +108,24 @@ final class Mutants {
                         "Following",
                         "long committed = Math.min(leaderHighWatermark, log.durableEndOffset());",
                         "long committed = leaderHighWatermark;",
-                        6L,
-                        11L,
-                        14L),
+                        7L),
                 mutant(
                         "a duplicate is acknowledged before its original",
                         "Leading",
                         "acknowledge(duplicate.endOffset(), acks, timeoutMs, outcome, reply);",
                         "reply.on(outcome);"),
-                new Mutant(
+                mutant(
                         "a cut forgets producers",
                         "ProducerStates",
                         "log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));",
                         "",
-                        List.of(8L)),
-                new Mutant(
+                        79L),
+                mutant(
                         "a cut forgets what was synced of the log",
                         "SyncProgress",
                         "endOffset = Math.min(endOffset, newEndOffset);",
                         "",
-                        List.of(4L)),
+                        6L),
                 mutant(
                         "a new process stands where the one before stood",
                         "NodeLifecycle",
@@ -137,26 +134,25 @@ final class Mutants {
                                 + " node.incarnationId(), node.endpoints(), node.rack(), NodeImage.State.ACTIVE,"
                                 + " node.draining(), node.reportedIndex(), node.metadataVersions())),"
                                 + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())",
-                        9L),
+                        3L),
                 mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
                         "if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
                         "",
-                        150L),
+                        48L),
                 mutant(
                         "an earlier registration joins",
                         "AlterPartitions",
                         "return present && node.orElseThrow().mayJoinIsr();",
                         "return true;",
-                        170L,
-                        195L),
+                        274L),
                 mutant(
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
                         "if (mayLead(replica)) return replica;",
-                        12L),
+                        21L),
                 new Mutant(
                         "a snapshot forgets settings",
                         "ImageSnapshot",
@@ -173,7 +169,7 @@ final class Mutants {
                         "PartitionRegistry",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
                         "return true;",
-                        9L),
+                        18L),
                 mutant(
                         "replicas that are open miss their new roles",
                         "PartitionRegistry",
@@ -184,7 +180,7 @@ final class Mutants {
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
                         "",
-                        73L),
+                        5L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",

@@ -23,7 +23,7 @@ final class QueueMutants {
                     "partition/Lifecycle",
                     "new FinishedKey(journal.ticket(),",
                     "new FinishedKey(0,",
-                    0L),
+                    1L),
             mutant(
                     "a record does not wait for its key",
                     "Intake",
@@ -42,7 +42,7 @@ final class QueueMutants {
                     "counters.delivered += run.count();",
                     "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
                             + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",
-                    3L),
+                    1L),
             mutant(
                     "delayed records are due early",
                     "Waits",
@@ -54,13 +54,13 @@ final class QueueMutants {
                     "StoredRuns",
                     "if (range.notBeforeMs() == 0) return State.READY;",
                     "if (range.notBeforeMs() >= 0) return State.READY;",
-                    156L),
+                    82L),
             mutant(
                     "a new leader skips the records that were in flight",
                     "StoredRuns",
                     "if (range.firstOffset() > next) runs.add(",
                     "if (range.firstOffset() < 0) runs.add(",
-                    0L),
+                    7L),
             mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 97L),
             mutant(
                     "an acknowledgement is confirmed before it is stored",
@@ -73,13 +73,13 @@ final class QueueMutants {
                     "QueueConfig",
                     "view.lastStableOffset()",
                     "view.highWatermark()",
-                    45L),
+                    25L),
             mutant(
                     "a connection that the node closes uses an attempt",
                     "ShareSession",
                     "connection.closedByPeer() && ",
                     "",
-                    1L),
+                    7L),
             mutant(
                     "a share partition outlasts its leader epoch",
                     "Leadership",
@@ -91,7 +91,7 @@ final class QueueMutants {
                     "StateShard",
                     "whole ? states.extensionOf(key).merge(change) : change",
                     "change",
-                    5L),
+                    0L),
             mutant(
                     "a repeated initialization erases the state",
                     "StateShard",

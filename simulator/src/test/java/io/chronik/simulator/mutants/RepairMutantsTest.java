@@ -41,7 +41,8 @@ class RepairMutantsTest {
                         "a repair drops what it could not get",
                         "SegmentRepair",
                         "else if (to > log.startOffset()) leave(hole, to, out);",
-                        ""));
+                        "",
+                        1_000_029L));
     }
 
     @ParameterizedTest

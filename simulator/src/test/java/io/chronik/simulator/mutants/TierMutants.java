@@ -22,7 +22,7 @@ final class TierMutants {
                     "CopyCommit",
                     "return state.leader() == change.leader && state.leaderEpoch() == change.leaderEpoch;",
                     "return true;",
-                    1L),
+                    14L),
             mutant(
                     "records of open transactions are uploaded",
                     "Planner",
@@ -34,7 +34,7 @@ final class TierMutants {
                     "Upload",
                     "open = base.open();",
                     "open = List.of();",
-                    1L),
+                    0L),
             mutant(
                     "a remote read misses abort markers in later objects",
                     "TieredLog",
@@ -58,31 +58,31 @@ final class TierMutants {
                     "BlockCache",
                     "index == null && !part.block().matches(ByteBuffer.wrap(bytes, 0, part.sizeBytes()))",
                     "bytes.length == 0",
-                    10L),
+                    12L),
             mutant(
                     "the collector does not mark the pages of a manifest",
                     "Marks",
                     "if (!mark(page, start) && skipKnown) return Steps.done();",
                     "",
-                    10L),
+                    22L),
             mutant(
                     "the collector deletes objects of the generations that can still be committed",
                     "Collector",
                     "key.generation() > generation - 2 || marks.isUsed(key)) return false;",
                     "marks.isUsed(key)) return false; if (key.generation() > generation - 2) return true;",
-                    3L),
+                    7L),
             mutant(
                     "a replica that copies only the tail gets no producer state",
                     "Following",
                     "range.producers().ifPresent(replica.log::adoptProducers);",
                     "",
-                    63L),
+                    21L),
             mutant(
                     "an unclean leader does not continue the copy",
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
                     "",
-                    66L));
+                    12L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

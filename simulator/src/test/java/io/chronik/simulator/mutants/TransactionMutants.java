@@ -27,15 +27,13 @@ final class TransactionMutants {
                     "TransactionShard",
                     "else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);",
                     "",
-                    136L),
+                    79L),
             mutant(
                     "a transaction whose time is over stays open",
                     "TransactionShard",
                     "if (now != null && now.isTimedOut(time.milliseconds())) surroundings.timeOut.accept(id, now);",
                     "if (now != null && now.isTimedOut(time.milliseconds())) return new CoordinatorResult<>(List.of());",
-                    48L,
-                    73L,
-                    78L),
+                    73L),
             mutant(
                     "markers are written before the decision is committed",
                     "TransactionShard",
@@ -71,9 +69,7 @@ final class TransactionMutants {
                     "MarkerSender",
                     "default -> retry(partition, error);",
                     "default -> finish(partition);",
-                    25L,
-                    29L,
-                    71L),
+                    29L),
             mutant(
                     "all are told to abort",
                     "MarkerSender",

@@ -47,7 +47,7 @@ class TrashMutantsTest {
                         "RestoredTransactions",
                         "!outcome.commits()",
                         "true",
-                        15L));
+                        9L));
     }
 
     @ParameterizedTest
