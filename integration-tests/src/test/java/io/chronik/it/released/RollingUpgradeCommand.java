@@ -46,6 +46,8 @@ public final class RollingUpgradeCommand {
     private final ClusterProcess cluster;
     private final long startNs = System.nanoTime();
     private boolean needsFinalizing;
+    /// Whether the old build has schemas, queues and the trash.
+    private boolean hasNewerFeatures;
 
     private RollingUpgradeCommand(Path oldBuild) {
         this.oldBuild = oldBuild;
@@ -77,16 +79,16 @@ public final class RollingUpgradeCommand {
             if (needsFinalizing) {
                 assertThat(fails(newBuild, "cluster upgrade finalize"))
                         .contains("not supported by the release on nodes");
-            } else {
-                useNewerFeatures("before");
             }
+            hasNewerFeatures = before.path("metadataVersion").asInt() >= 7;
+            if (hasNewerFeatures) useNewerFeatures("before");
             upgrade(load);
             assertThat(check().findValuesAsText("release"))
                     .hasSize(3)
                     .noneMatch(before.findValuesAsText("release")::contains);
             administer();
-            if (needsFinalizing) rejectsNewerFeatures();
-            else useNewerFeatures("upgraded");
+            if (hasNewerFeatures) useNewerFeatures("upgraded");
+            else rejectsNewerFeatures();
             causeSnapshots();
             for (int id : cluster.ids()) restart(id, oldBuild, load);
             administerAfterRollback();
@@ -200,7 +202,7 @@ public final class RollingUpgradeCommand {
     private void administerAfterRollback() throws IOException {
         assertState("not-started");
         assertThat(succeeds(newBuild, "topic list")).contains("shop-new").doesNotContain("doomed");
-        if (!needsFinalizing) {
+        if (hasNewerFeatures) {
             assertThat(succeeds(oldBuild, "schema list")).contains("shop-before", "shop-upgraded");
             succeeds(oldBuild, "topic restore doomed");
             useNewerFeatures("rolled-back");
