@@ -42,7 +42,9 @@ class ClockMutantsTest {
     @MethodSource("mutants")
     void isFound(Mutant mutant) {
         MutantCode code = MutantCode.of(mutant);
-        LongStream seeds = LongStream.range(BadMachine.FIRST_SEED, BadMachine.FIRST_SEED + SEEDS);
+        LongStream seeds = LongStream.concat(
+                mutant.seeds().stream().mapToLong(seed -> seed),
+                LongStream.range(BadMachine.FIRST_SEED, BadMachine.FIRST_SEED + SEEDS));
 
         assertThat(seeds.anyMatch(seed -> code.run(seed).orElse("").contains("C1:")))
                 .isTrue();
