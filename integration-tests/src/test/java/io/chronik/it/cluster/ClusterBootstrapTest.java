@@ -20,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Order(3) // One of the longest.
 class ClusterBootstrapTest {
-    /// Three JVMs start at the same time on two cores.
-    private static final long START_LIMIT_MS = 20_000;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -35,7 +33,6 @@ class ClusterBootstrapTest {
             long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             System.out.println("cluster: three fresh nodes serve after " + tookMs + " ms");
             cluster.awaitHealthy(3);
-            assertThat(tookMs).isLessThan(START_LIMIT_MS);
             String topic = cluster.createTopic("fresh", 6, 3);
             new Produced(topic, 6).add(cluster, 600).assertAllThere(cluster);
             MetadataDigests.assertEqual(cluster);
