@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Each round damages one file of every partition of one node, and some of the node's own. The nightly run has
-/// enough rounds for every kind of file, harm, role and moment. It has no files of SQL or search.
+/// enough rounds for every kind of file, harm, role and moment.
 @Tag("fault")
 class DamagedFilesTest {
     private static final int ROUNDS = Soak.length(3, 330);
@@ -52,6 +52,8 @@ class DamagedFilesTest {
                 .set("offsets.topic.num.partitions", "1")
                 .set("transaction.state.log.num.partitions", "1")
                 .set("log.retention.check.interval.ms", "1000")
+                .set("chronik.sql.nice", "0")
+                .set("chronik.search.nice", "0")
                 .set(
                         "chronik.storage.url",
                         node.directory().resolveSibling("store").toUri().toString());
@@ -81,6 +83,7 @@ class DamagedFilesTest {
             int shift = round / 2;
             Set<String> led = lead(victim, partition -> (partition + shift) % 2 == 0);
             data.write();
+            data.assertQueriesSeeAll(victim);
 
             // When
             if (moment == Moment.AFTER_A_KILL) cluster.node(victim).kill();
@@ -91,6 +94,8 @@ class DamagedFilesTest {
                             + ((group.matches(".*-\\d+") ? led.contains(group) : victim == controller)
                                     ? " on the leader"
                                     : " on a follower"));
+
+            System.out.println("round " + round + ": " + faults);
 
             // Then
             try {
@@ -114,7 +119,7 @@ class DamagedFilesTest {
         cluster.awaitHealthy(3);
         lead(victim, _ -> true);
         data.assertAllIsRead();
-
+        data.assertQueriesSeeAll(victim);
         ClusterProcess.await("health").untilAsserted(() -> data.chronik(victim, "cluster", "health"));
     }
 

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Command;
+import io.chronik.it.node.Program;
+import io.chronik.it.node.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/// Plain, compacted, transactional and tiered topics, and a group's offsets.
+/// Plain, compacted, transactional and tiered topics, a group's offsets, a search index and Parquet copies.
 final class MixedData {
     private static final int PARTITIONS = 9;
     private static final int BATCHES = 3;
@@ -32,6 +35,7 @@ final class MixedData {
     private final ClusterProcess cluster;
     private final Path clientConfig;
     private final String transactional;
+    private final String queried;
     private final Map<String, List<String>> keysByTopic = new LinkedHashMap<>();
     private int round;
 
@@ -42,6 +46,12 @@ final class MixedData {
         create("compacted", PARTITIONS, Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
         create("tiered", PARTITIONS, Map.of("remote.storage.enable", "true", "local.retention.bytes", "10000"));
         transactional = create("transactional", PARTITIONS, Map.of());
+        queried = create(
+                "queried",
+                1,
+                Soak.NIGHTLY
+                        ? Map.of("chronik.search.enable", "true", "chronik.sql.parquet.enable", "true")
+                        : Map.of());
     }
 
     private String create(String prefix, int partitions, Map<String, String> own) {
@@ -69,8 +79,7 @@ final class MixedData {
             atomic.commitTransaction();
         }
         Clients.get(cluster.admin()
-                .alterConsumerGroupOffsets(
-                        GROUP, Map.of(new TopicPartition(transactional, 0), new OffsetAndMetadata(round)))
+                .alterConsumerGroupOffsets(GROUP, Map.of(new TopicPartition(queried, 0), new OffsetAndMetadata(round)))
                 .all());
     }
 
@@ -110,16 +119,40 @@ final class MixedData {
                 .containsExactly((long) round);
     }
 
+    /// Only nightly, because the engines of three nodes cost more than all the rest.
+    void assertQueriesSeeAll(int node) {
+        if (!Soak.NIGHTLY) return;
+        int count = round * BATCHES;
+        String sql = "SELECT 'n=' || count(*) || ';' FROM \"" + queried
+                + "\" WHERE CAST(_value AS VARCHAR) LIKE 'word %" + PADDING + "'";
+        ClusterProcess.await("SQL")
+                .untilAsserted(() -> assertThat(query(node, "sql", sql)).contains("n=" + count + ";"));
+        ClusterProcess.await("search")
+                .untilAsserted(
+                        () -> assertThat(query(node, "search", queried, "word", "--limit", "10000", "-o", "json"))
+                                .contains(keysByTopic.getOrDefault(queried, List.of())));
+    }
+
+    /// In a process of its own, because rows go to the standard output.
+    private String query(int node, String... arguments) {
+        List<String> command = Stream.concat(Stream.of(Program.launcher().toString()), addressed(node, arguments))
+                .toList();
+        return Command.run(ClusterProcess.SOON, command).expectSuccess().out();
+    }
+
+    private Stream<String> addressed(int node, String... arguments) {
+        return Stream.concat(
+                Stream.of(arguments),
+                Stream.of(
+                        "--command-config",
+                        clientConfig.toString(),
+                        "-b",
+                        cluster.node(node).bootstrap()));
+    }
+
     /// The output of a command that has succeeded.
     String chronik(int node, String... arguments) {
-        String[] all = Stream.concat(
-                        Stream.of(arguments),
-                        Stream.of(
-                                "--command-config",
-                                clientConfig.toString(),
-                                "-b",
-                                cluster.node(node).bootstrap()))
-                .toArray(String[]::new);
+        String[] all = addressed(node, arguments).toArray(String[]::new);
         StringWriter out = new StringWriter();
         int exitCode = Chronik.commandLine(all)
                 .setOut(new PrintWriter(out))
