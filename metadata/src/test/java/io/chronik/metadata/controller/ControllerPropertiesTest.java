@@ -176,8 +176,7 @@ class ControllerPropertiesTest {
             logs.put(new LogEnds.Report(node, epoch(node), ends));
             run(
                     Cause.OTHER,
-                    new LogComparison(image, SETTINGS, CATALOG, new LogComparison.Waits(1, -1))
-                            .decide(ends.keySet(), logs));
+                    new Decision<>(new LogComparison(image, SETTINGS, CATALOG, 1).decide(ends.keySet(), logs), true));
         }
 
         private void fence(int node) {

@@ -291,12 +291,13 @@ public final class ControllerRequests {
         if (report == null)
             return new NodeLifecycle(context.newest(), context.settings(), context.catalog()).loseReplicas(request);
         var _ = NodeLifecycle.checked(context.newest(), report.node(), report.nodeEpoch());
-        LogComparison.Waits waits =
-                ControllerTimeouts.electionWaits(context.settings().brokerProperties());
+        long waitMs = ControllerTimeouts.of(context.settings().brokerProperties())
+                .liveness()
+                .sessionMs();
         return LogEndsRequest.decide(
                 report,
                 context.logs(),
-                new LogComparison(context.newest(), context.settings(), context.catalog(), waits));
+                new LogComparison(context.newest(), context.settings(), context.catalog(), waitMs));
     }
 
     /// Gives a node a block of producer ids that is never reused. The timeout is shorter than that of the client

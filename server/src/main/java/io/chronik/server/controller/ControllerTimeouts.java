@@ -1,6 +1,5 @@
 package io.chronik.server.controller;
 
-import io.chronik.metadata.controller.partitions.LogComparison;
 import java.util.Map;
 
 /// The controller's timeouts and intervals.
@@ -22,11 +21,6 @@ public record ControllerTimeouts(NodeLiveness.Times liveness, long fetchTimeoutM
                         Math.max(1, sessionMs / TICKS_PER_SESSION)),
                 number(settings, "controller.quorum.fetch.timeout.ms", 1_000),
                 balances ? 1_000 * number(settings, "leader.imbalance.check.interval.seconds", 30) : 0);
-    }
-
-    static LogComparison.Waits electionWaits(Map<String, String> settings) {
-        return new LogComparison.Waits(
-                of(settings).liveness().sessionMs(), number(settings, "chronik.election.wait.ms", 30_000));
     }
 
     private static long number(Map<String, String> settings, String name, long whenAbsent) {

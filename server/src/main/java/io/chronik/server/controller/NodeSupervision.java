@@ -110,7 +110,6 @@ final class NodeSupervision {
     CompletableFuture<Registered> register(NodeRegistration process) {
         CompletableFuture<Registered> registered = decisions.decide(newest -> {
             Decision<Registered> decision = lifecycle(newest).register(process, liveness::isHeard);
-            logEnds.onHeard(process.nodeId());
             liveness.onRegistering(process.nodeId(), decision.reply().epoch(), lane.nowMs());
             return decision;
         });
@@ -146,7 +145,6 @@ final class NodeSupervision {
 
     CompletableFuture<BrokerHeartbeatResponseData> heartbeat(BrokerHeartbeatRequestData heartbeat, long connection) {
         NodeImage node = NodeLifecycle.checked(decisions.newest(), heartbeat.brokerId(), heartbeat.brokerEpoch());
-        logEnds.onHeard(node.id());
         boolean caughtUp = liveness.onHeartbeat(
                 node.id(), node.epoch(), connection, heartbeat.currentMetadataOffset(), lane.nowMs());
         Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, heartbeat, caughtUp);
@@ -256,7 +254,6 @@ final class NodeSupervision {
         Optional<NodeImage> present =
                 decisions.newest().node(expired.node()).filter(node -> node.epoch() == expired.epoch());
         if (present.isEmpty()) return;
-        logEnds.onSilent(expired.node());
         if (!present.get().fenced()) {
             LOG.atWarn()
                     .addKeyValue("node", expired.node())

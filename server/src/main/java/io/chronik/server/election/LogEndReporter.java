@@ -159,7 +159,8 @@ public final class LogEndReporter implements ImageListener {
             LOG.atWarn()
                     .addKeyValue("partitions", logs.size())
                     .addKeyValue("nodes", awaited)
-                    .log("partitions have no leader, because these nodes may have records that this one lacks");
+                    .log("partitions have no leader, because these nodes may have records that this one lacks;"
+                            + " if they cannot return, an unclean election gives those records up");
         }
         hasWarned = !awaited.isEmpty();
     }

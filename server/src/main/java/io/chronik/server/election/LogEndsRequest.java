@@ -7,7 +7,6 @@ import io.chronik.metadata.controller.partitions.LogEnd;
 import io.chronik.metadata.controller.partitions.LogEnds;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -16,15 +15,12 @@ import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A [LogEnds.Report] as a tagged field of an otherwise empty AssignReplicasToDirs. For each replica:
 ///
 ///     topicId uuid | partition int32 | leaderEpoch int32 | lastEpoch int32 | endOffset int64
 ///     | highWatermark int64 | damageEndOffset int64 | waitedMs int64
 public final class LogEndsRequest {
-    private static final Logger LOG = LoggerFactory.getLogger(LogEndsRequest.class);
     private static final int TAG = 30_121;
     private static final int REPLICA_BYTES = 6 * Long.BYTES + 3 * Integer.BYTES;
 
@@ -75,13 +71,6 @@ public final class LogEndsRequest {
     public static Decision<AssignReplicasToDirsResponseData> decide(
             LogEnds.Report report, LogEnds known, LogComparison comparison) {
         known.put(report);
-        Decision<List<String>> decision = comparison.decide(report.logs().keySet(), known);
-        for (String partition : decision.reply()) {
-            LOG.atWarn()
-                    .addKeyValue("partition", partition)
-                    .log("elected a replica after its unclean start without comparing its log: no other"
-                            + " candidate has returned within chronik.election.wait.ms");
-        }
-        return new Decision<>(decision.commands(), new AssignReplicasToDirsResponseData());
+        return new Decision<>(comparison.decide(report.logs().keySet(), known), new AssignReplicasToDirsResponseData());
     }
 }

@@ -9,8 +9,6 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.metadata.controller.Decision;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -27,27 +25,22 @@ public final class LogComparison {
             .thenComparingLong(LogEnd::endOffset)
             .thenComparing(LogEnd::isIntact);
 
-    /// @param liveMs how long to wait for the log of a live replica
-    /// @param absentMs how long a single candidate waits for a second one; negative for ever
-    public record Waits(long liveMs, long absentMs) {}
-
     private final ClusterImage image;
-    private final Waits waits;
+    private final long waitMs;
     private final EffectiveConfig configs;
     private final ElrPolicy policy;
     private final Predicate<TopicImage> uncleanAllowed;
-    private final List<String> unconfirmed = new ArrayList<>();
 
-    public LogComparison(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, Waits waits) {
+    /// `waitMs` is how long to wait for the log of a live replica.
+    public LogComparison(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, long waitMs) {
         this.image = image;
-        this.waits = waits;
+        this.waitMs = waitMs;
         this.configs = settings.effective(catalog, image);
         this.policy = new ElrPolicy(image, configs);
         this.uncleanAllowed = UncleanElection.allowed(catalog, image, settings);
     }
 
-    /// The reply names the partitions whose leader could not be compared with another candidate.
-    public Decision<List<String>> decide(Collection<PartitionKey> partitions, LogEnds ends) {
+    public List<Command> decide(Collection<PartitionKey> partitions, LogEnds ends) {
         ElectionBatches batches = new ElectionBatches();
         for (PartitionKey key : partitions) {
             PartitionImage state = key.in(image).orElse(null);
@@ -55,7 +48,7 @@ public final class LogComparison {
             elect(image.topic(key.topicId()).orElseThrow(), key, state, ends)
                     .ifPresent(election -> batches.add(key.topicId(), election));
         }
-        return new Decision<>(batches.commands(), List.copyOf(unconfirmed));
+        return batches.commands();
     }
 
     private Optional<Command.Election> elect(TopicImage topic, PartitionKey key, PartitionImage state, LogEnds ends) {
@@ -64,39 +57,29 @@ public final class LogComparison {
         long live = state.replicas().stream()
                 .filter(node -> image.node(node).filter(NodeImage::mayLead).isPresent())
                 .count();
-        boolean hasWaited = logs.stream().anyMatch(log -> log.waitedMs() >= waits.liveMs());
+        boolean hasWaited = logs.stream().anyMatch(log -> log.waitedMs() >= waitMs);
         if (logs.size() < live && !hasWaited) return Optional.empty();
 
         List<LogEnd> candidates =
                 logs.stream().filter(log -> state.isCandidate(log.node())).toList();
         LogEnd best = best(state, logs).orElse(null);
-        if (best != null && isConfirmed(state, candidates))
+        if (best != null && isConfirmed(topic, state, candidates))
             return Optional.of(clean(topic, index, state, best, candidates));
-        if (uncleanAllowed.test(topic) || (isConfirmed(state, candidates) && acceptsLostWrites(topic))) {
-            return hasWaited
-                    ? new PartitionElections(image, uncleanAllowed).unclean(index, state, logs)
-                    : Optional.empty();
-        }
-        if (best == null || !mayLeadAlone(best, state, ends)) return Optional.empty();
-        unconfirmed.add(topic.name() + "-" + index);
-        return Optional.of(clean(topic, index, state, best, candidates));
+        return hasWaited && uncleanAllowed.test(topic)
+                ? new PartitionElections(image, uncleanAllowed).unclean(index, state, logs)
+                : Optional.empty();
     }
 
-    private static boolean isConfirmed(PartitionImage state, List<LogEnd> candidates) {
-        return candidates.size() >= Math.min(2, state.candidates().size())
+    /// Without fsync, a power failure takes committed records from sound machines too, so two logs prove nothing.
+    private boolean isConfirmed(TopicImage topic, PartitionImage state, List<LogEnd> candidates) {
+        int needed = lacksFsync(topic)
+                ? state.candidates().size()
+                : Math.min(2, state.candidates().size());
+        return candidates.size() >= needed
                 || candidates.stream().anyMatch(log -> state.elr().eligible().contains(log.node()));
     }
 
-    /// A node that stays away is taken for the one bad machine, unless this log shows that its own machine is.
-    private boolean mayLeadAlone(LogEnd log, PartitionImage state, LogEnds ends) {
-        return waits.absentMs() >= 0
-                && log.waitedMs() >= waits.absentMs()
-                && log.isIntact()
-                && state.candidates().stream().allMatch(node -> node == log.node() || ends.isAbsent(node));
-    }
-
-    /// Without fsync, a power failure can take committed records from every candidate.
-    private boolean acceptsLostWrites(TopicImage topic) {
+    private boolean lacksFsync(TopicImage topic) {
         return configs.topicValue(topic.name(), "chronik.durability")
                 .orElse("")
                 .strip()

@@ -7,7 +7,6 @@ import io.chronik.metadata.Rebalance.PartitionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// What the nodes have last told this controller about their replicas that have no leader. Thread-safe.
@@ -16,22 +15,6 @@ public final class LogEnds {
     public record Report(int node, long nodeEpoch, Map<PartitionKey, LogEnd> logs) {}
 
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
-
-    /// The nodes whose session has expired in this term.
-    private final Set<Integer> absent = ConcurrentHashMap.newKeySet();
-
-    public void onHeard(int node) {
-        absent.remove(node);
-    }
-
-    public void onSilent(int node) {
-        absent.add(node);
-    }
-
-    /// Any other node may be recovering its logs, and report them later.
-    boolean isAbsent(int node) {
-        return absent.contains(node);
-    }
 
     public void put(Report report) {
         reports.put(report.node(), report);

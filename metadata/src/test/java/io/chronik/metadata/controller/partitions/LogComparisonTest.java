@@ -27,7 +27,6 @@ class LogComparisonTest {
     private static final PartitionKey KEY = new PartitionKey(new Uuid(4, 4), 0);
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final long LIVE_MS = 2_000;
-    private static final long ABSENT_MS = 30_000;
 
     private final LogEnds logs = new LogEnds();
     private ClusterImage image = ClusterImage.EMPTY;
@@ -92,27 +91,10 @@ class LogComparisonTest {
     }
 
     @Test
-    void aSingleCandidateLeadsOnlyAfterTheWaitAndOnlyIfItIsIntact() {
-        logs.onSilent(2);
-        logs.onSilent(3);
+    void aSingleCandidateWaitsHoweverLongItsPeersStayAway() {
         crashAllAndStart(1);
-        report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 0, ABSENT_MS - 1));
-        report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 70, ABSENT_MS));
-        assertThat(state().hasLeader()).isFalse();
 
-        report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 0, ABSENT_MS));
-
-        assertThat(state().leader()).isEqualTo(1);
-    }
-
-    @Test
-    void aCandidateWaitsHoweverLongAnotherRecovers() {
-        crashAllAndStart(1);
-        logs.onSilent(2);
-        logs.onSilent(3);
-        logs.onHeard(2);
-
-        report(new LogEnd(1, state().leaderEpoch(), 0, 90, 50, 0, 10 * ABSENT_MS));
+        report(new LogEnd(1, state().leaderEpoch(), 0, 100, 50, 0, Long.MAX_VALUE));
 
         assertThat(state().hasLeader()).isFalse();
     }
@@ -134,7 +116,7 @@ class LogComparisonTest {
     }
 
     @Test
-    void withoutFsyncTheBestLogLeadsIfAllCandidatesLostRecords() {
+    void withoutFsyncNoElectionIsUncleanUnlessTheTopicAllowsIt() {
         configure("chronik.durability", "page-cache");
         fence(3);
         crashAllAndStart(1, 2, 3);
@@ -142,6 +124,19 @@ class LogComparisonTest {
         report(1, 0, 40, 40);
         report(2, 0, 45, 40);
         report(new LogEnd(3, state().leaderEpoch(), 0, 50, 50, 0, LIVE_MS));
+
+        assertThat(state().hasLeader()).isFalse();
+    }
+
+    @Test
+    void withoutFsyncTheCandidateThatKeptItsPowerIsWaitedFor() {
+        configure("chronik.durability", "page-cache");
+        crashAllAndStart(1, 2);
+        report(1, 0, 40, 40);
+        report(2, 0, 45, 40);
+        assertThat(state().hasLeader()).isFalse();
+
+        unfence(3);
 
         assertThat(state().leader()).isEqualTo(3);
     }
@@ -163,7 +158,7 @@ class LogComparisonTest {
         fence(2);
         fence(1);
         unfence(3);
-        report(new LogEnd(3, state().leaderEpoch(), 0, 100, 50, 0, ABSENT_MS));
+        report(new LogEnd(3, state().leaderEpoch(), 0, 100, 50, 0, LIVE_MS));
         assertThat(state().hasLeader()).isFalse();
 
         unfence(2);
@@ -281,8 +276,7 @@ class LogComparisonTest {
 
     private void report(LogEnd log) {
         logs.put(new LogEnds.Report(log.node(), epoch(log.node()), Map.of(KEY, log)));
-        apply(new LogComparison(image, SETTINGS, CATALOG, new LogComparison.Waits(LIVE_MS, ABSENT_MS))
-                .decide(List.of(KEY), logs));
+        apply(new Decision<>(new LogComparison(image, SETTINGS, CATALOG, LIVE_MS).decide(List.of(KEY), logs), true));
     }
 
     private void apply(Decision<?> decision) {
