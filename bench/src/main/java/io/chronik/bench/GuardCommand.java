@@ -10,6 +10,7 @@ import io.chronik.bench.report.Regressions;
 import io.chronik.bench.report.Results;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -57,6 +58,14 @@ final class GuardCommand implements Callable<Integer> {
             description = "Measured part of each run, except in app-* (default: ${DEFAULT-VALUE}).")
     private double seconds = 1;
 
+    @Option(
+            names = "--faults",
+            description = "Faults for each build in the cases that inject them (default: ${DEFAULT-VALUE}).")
+    private int faults = 10;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of this build only. May be repeated.")
+    private Map<String, String> settings = new HashMap<>();
+
     @Mixin
     private ApplicationOptions applications = new ApplicationOptions(2, 3);
 
@@ -66,20 +75,24 @@ final class GuardCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Case> selected = selected();
-        Map<String, Recipe> recipes =
-                Map.of(Regressions.BEFORE, recipe(other), Cases.CHRONIK, recipe(Distribution.ofThisCheckout()));
+        Map<String, Recipe> recipes = Map.of(
+                Regressions.BEFORE,
+                recipe(other),
+                Cases.CHRONIK,
+                recipe(Distribution.ofThisCheckout()).with(settings));
         Results results = new Results(Map.of());
         Regressions losses = new Regressions(results);
         boolean lost = false;
         try (Fleet fleet = new Fleet(recipes, work, false)) {
-            Comparison.Plan plan = new Comparison.Plan(pairs, seconds, 0, 0, applications);
+            Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, faults, applications);
             Comparison comparison = new Comparison(fleet, recipes, work, plan, results);
             // The order alternates across cases too, because a case may have only one pair.
             int allPairs = 0;
             for (Case each : selected) {
                 int pair = 0;
+                int leastPairs = each instanceof Case.Series ? plan.rounds(each) : pairs;
                 // One pair without a loss settles it.
-                while (pair < pairs
+                while (pair < leastPairs
                         || (pair < MAX_PAIRS && !losses.of(each.name()).isEmpty()))
                     comparison.round(each, Comparison.Plan.order(BOTH, allPairs++), pair++);
                 comparison.finish(each);
@@ -94,17 +107,10 @@ final class GuardCommand implements Callable<Integer> {
 
     private List<Case> selected() {
         if (spec == null) throw new IllegalStateException("picocli did not set the command");
-        if (pairs < 1 || seconds <= 0 || !applications.isValid())
-            throw new ParameterException(spec.commandLine(), "--pairs and all durations must be more than 0");
+        if (pairs < 1 || faults < 1 || seconds <= 0 || !applications.isValid())
+            throw new ParameterException(spec.commandLine(), "--pairs, --faults and all durations must be more than 0");
         if (cases.isEmpty()) return HeadlineTable.casesOfOneNode();
-        List<Case> selected = Bench.selected(spec, Cases.all(), cases);
-        for (Case each : selected) {
-            if (each instanceof Case.Series)
-                throw new ParameterException(
-                        spec.commandLine(),
-                        each.name() + " injects faults: only ./chronik bench compare can measure it");
-        }
-        return selected;
+        return Bench.selected(spec, Cases.all(), cases);
     }
 
     private Recipe recipe(Path source) {

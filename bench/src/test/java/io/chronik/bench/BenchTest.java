@@ -57,9 +57,9 @@ class BenchTest {
     }
 
     @Test
-    void guardRejectsFaultsBeforeItUnpacksAnything() {
-        assertThat(exitCode("guard", "missing.tar.gz", "--case", "app-*")).isEqualTo(2);
-        assertThat(errors.toString()).contains("app-librdkafka-kill-one injects faults");
+    void guardRejectsBadOptionsBeforeItUnpacksAnything() {
+        assertThat(exitCode("guard", "missing.tar.gz", "--faults", "0")).isEqualTo(2);
+        assertThat(errors.toString()).contains("must be more than 0");
     }
 
     @Test
