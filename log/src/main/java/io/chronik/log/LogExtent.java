@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.repair.SegmentRepair;
@@ -10,20 +11,29 @@ import java.nio.ByteBuffer;
 /// The start offset, end offset and leader epochs (KIP-101) of a log. Owned by the log's lane.
 final class LogExtent {
     private final OffsetCheckpoints files;
-    private long startOffset;
+    private LogStart start;
     private long endOffset;
     private LeaderEpochHistory epochs;
 
-    LogExtent(OffsetCheckpoints files, long startOffset, long endOffset, LeaderEpochHistory epochs) {
+    LogExtent(OffsetCheckpoints files, LogStart start, long endOffset, LeaderEpochHistory epochs) {
         this.files = files;
-        this.startOffset = startOffset;
+        this.start = start;
         this.endOffset = endOffset;
         this.epochs = epochs;
     }
 
     /// The log start offset.
     long start() {
-        return startOffset;
+        return start.offset();
+    }
+
+    LogStart logStart() {
+        return start;
+    }
+
+    /// It is stored with the next start offset. Forgetting it only makes other replicas check for themselves.
+    void confirm(long offset) {
+        start = start.max(new LogStart(start.offset(), offset));
     }
 
     /// The log end offset (exclusive).
@@ -51,31 +61,32 @@ final class LogExtent {
     }
 
     /// Moves the log start offset. Durable when it returns.
-    void startAt(long newStartOffset) throws IOException {
-        files.writeStartOffset(newStartOffset);
-        startOffset = newStartOffset;
-        epochs = epochs.from(newStartOffset);
+    void startAt(LogStart next) throws IOException {
+        files.writeStart(start.max(next));
+        start = start.max(next);
+        epochs = epochs.from(start());
     }
 
     /// The log has been truncated to `newEndOffset`.
     void onTruncated(long newEndOffset) throws IOException {
         endOffset = newEndOffset;
         epochs = epochs.before(newEndOffset);
-        if (startOffset <= newEndOffset) return;
-        files.writeStartOffset(newEndOffset);
-        startOffset = newEndOffset;
+        if (start() <= newEndOffset) return;
+        LogStart lower = new LogStart(newEndOffset, start.confirmedOffset());
+        files.writeStart(lower);
+        start = lower;
     }
 
-    /// The log is empty, and the next batch gets `offset`.
-    void restartAt(long offset) {
-        startOffset = offset;
-        endOffset = offset;
+    /// The log is empty, and the next batch gets its start offset.
+    void restartAt(LogStart next) {
+        start = next;
+        endOffset = next.offset();
         epochs = LeaderEpochHistory.EMPTY;
     }
 
     /// A repair has added batches, whose leader epochs may have been unknown.
     void onRepaired(SegmentRepair repair) {
-        epochs = repair.corrected(epochs).from(startOffset);
+        epochs = repair.corrected(epochs).from(start());
     }
 
     void skipTo(long newEndOffset) {

@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.cleaner.Uploaded;
@@ -110,9 +111,20 @@ public interface PartitionLog extends AutoCloseable {
 
     /// Removes everything, leaving an empty log that starts at `offset`. Used by a follower that has fallen behind
     /// its leader's log start offset. Durable when it returns.
-    void restartAt(long offset);
+    default void restartAt(long offset) {
+        restartAt(LogStart.confirmed(offset));
+    }
 
-    /// Advances the log start offset (DeleteRecords, retention). It never moves back, and is durable when this
+    /// The same for a start that may not be confirmed.
+    void restartAt(LogStart start);
+
+    LogStart start();
+
+    /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
+    /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
+    long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs);
+
+    /// Advances and confirms the log start offset. It never moves back, and is durable when this
     /// returns. [#deleteOldSegments] later deletes the segments that are entirely below it.
     void advanceStartOffset(long startOffset);
 

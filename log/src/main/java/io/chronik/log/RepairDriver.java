@@ -49,9 +49,9 @@ final class RepairDriver {
 
     /// Returns whether a new checkpoint is needed.
     boolean healCheckpoints(long cleanEndOffset) {
-        if (!context.damage().takeCheckpointCheck()) return false;
+
         context.attempt("could not rewrite a damaged checkpoint", () -> {
-            OffsetCheckpoints.of(context.files()).heal(extent.start(), cleanEndOffset);
+            OffsetCheckpoints.of(context.files()).heal(extent.logStart(), cleanEndOffset);
             context.directory().healMetadata();
         });
         return !checkpoints.verify();

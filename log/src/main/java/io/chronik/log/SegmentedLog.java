@@ -12,8 +12,10 @@ import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.ExpiredRecords;
 import io.chronik.log.cleaner.LocalRetention;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.cleaner.Uploaded;
@@ -97,10 +99,7 @@ final class SegmentedLog implements PartitionLog {
         this.onClosed = onClosed;
         this.segments = new LogSegments(context, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
         this.extent = new LogExtent(
-                OffsetCheckpoints.of(context.files()),
-                recovered.startOffset(),
-                recovered.endOffset(),
-                recovered.epochs());
+                OffsetCheckpoints.of(context.files()), recovered.start(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
         this.synced = new SyncProgress(context, segments.last(), extent.end());
         this.checkpoints = new CheckpointSchedule(
@@ -217,12 +216,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public LastStableOffset lastStableOffset(long highWatermark) {
-        Optional<DamagedRange> unseen = view.awaitedUnseen();
-        return producers.lastStableOffset(
-                extent.start(),
-                unseen.isEmpty()
-                        ? highWatermark
-                        : Math.min(highWatermark, unseen.get().fromOffset()));
+        return producers.lastStableOffset(extent.start(), belowUnseen(highWatermark));
     }
 
     @Override
@@ -428,12 +422,28 @@ final class SegmentedLog implements PartitionLog {
     // ---- Retention ----
 
     @Override
+    public LogStart start() {
+        return extent.logStart();
+    }
+
+    @Override
+    public long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs) {
+        return new ExpiredRecords(view.from(fromOffset), settings, lags, nowMs).endOffset(toOffset);
+    }
+
+    @Override
     public void advanceStartOffset(long newStartOffset) {
+        advanceStart(LogStart.confirmed(newStartOffset));
+        extent.confirm(newStartOffset);
+    }
+
+    private void advanceStart(LogStart next) {
+        long newStartOffset = next.offset();
         if (newStartOffset <= extent.start()) return;
         Invariant.check(newStartOffset <= extent.end(), "start %d above the end %d", newStartOffset, extent.end());
         keepProducersBelow(newStartOffset);
         try {
-            extent.startAt(newStartOffset);
+            extent.startAt(next);
         } catch (IOException e) {
             context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
@@ -452,7 +462,7 @@ final class SegmentedLog implements PartitionLog {
         requestCheckpoint();
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
-        long freed = removeOldest(retention().deletable(segments.all(), extent.start(), removable, nowMs));
+        long freed = removeOldest(retention().deletable(segments.all(), extent.start(), belowUnseen(removable), nowMs));
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
@@ -462,7 +472,13 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public RetentionReach retentionReach(long highWatermark, long nowMs) {
-        return retention().reach(segments.all(), extent.start(), highWatermark, nowMs);
+        return retention().reach(segments.all(), extent.start(), belowUnseen(highWatermark), nowMs);
+    }
+
+    /// Until their repair, neither the age nor the producers of unseen batches are known.
+    private long belowUnseen(long offset) {
+        Optional<DamagedRange> unseen = view.awaitedUnseen();
+        return unseen.isEmpty() ? offset : Math.min(offset, unseen.get().fromOffset());
     }
 
     private LocalRetention retention() {
@@ -518,15 +534,15 @@ final class SegmentedLog implements PartitionLog {
     }
 
     private void advanceStartPast(List<Segment> removed) {
-        long newStartOffset = removed.getLast().nextOffset();
+        LogStart unconfirmed = new LogStart(removed.getLast().nextOffset(), 0);
         try {
-            advanceStartOffset(newStartOffset);
+            advanceStart(unconfirmed);
         } catch (LogFailure failure) {
             if (!failure.diskFull()) throw failure;
             // The disk is full, and only retention can free it. Deleting the indexes first makes room for the small
             // checkpoint file.
             segments.deleteIndexes(removed);
-            advanceStartOffset(newStartOffset);
+            advanceStart(unconfirmed);
         }
     }
 
@@ -577,7 +593,13 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void healCheckpoints() {
-        if (failed == null && repair.healCheckpoints(compaction.cleanEndOffset())) requestCheckpoint();
+        if (failed != null || !context.damage().takeCheckpointCheck()) return;
+        if (repair.healCheckpoints(compaction.cleanEndOffset())) requestCheckpoint();
+        long firstOffset = segments.all().isEmpty()
+                ? extent.end()
+                : segments.all().getFirst().baseOffset();
+        if (uploaded != null && !new StartSnapshot(context.files()).covers(firstOffset))
+            writeStartSnapshot(producers.before(firstOffset));
     }
 
     @Override
@@ -653,7 +675,8 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public void restartAt(long offset) {
+    public void restartAt(LogStart start) {
+        long offset = start.offset();
         truncateTo(offset);
         LOG.atInfo()
                 .addKeyValue("partition", id())
@@ -664,12 +687,12 @@ final class SegmentedLog implements PartitionLog {
             new StartSnapshot(context.files()).delete();
             beforeTruncation();
             // Written before the files are deleted, so that recovery treats everything below it as deleted.
-            OffsetCheckpoints.of(context.files()).writeStartOffset(offset);
+            OffsetCheckpoints.of(context.files()).writeStart(start);
             segments.clear();
         } catch (IOException e) {
             throw broken("emptying " + id() + " failed", e);
         }
-        extent.restartAt(offset);
+        extent.restartAt(start);
         synced.restartAt(offset);
         compaction.restartAt(offset);
         producers.clear();

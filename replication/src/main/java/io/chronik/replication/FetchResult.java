@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -11,16 +12,16 @@ public sealed interface FetchResult {
 
     /// Complete batches from the fetch offset on, possibly none. The buffer is valid only during the call that
     /// delivers it.
-    record Records(long fetchId, MemoryRecords records, long leaderHighWatermark, long leaderStartOffset)
+    record Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart)
             implements FetchResult {}
 
     /// The follower's log has diverged. `epoch` is the leader's largest epoch that is not above the follower's last
     /// one, and it ends at `endOffset` (KIP-595).
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
-    /// The fetch offset is outside the leader's log, [leaderStartOffset, leaderEndOffset].
+    /// The fetch offset is outside the leader's log, [leaderStart, leaderEndOffset].
     /// `producers` is their state at that start offset, if the follower must restart its log there.
-    record OutOfRange(long fetchId, long leaderStartOffset, long leaderEndOffset, Optional<ProducerSnapshot> producers)
+    record OutOfRange(long fetchId, LogStart leaderStart, long leaderEndOffset, Optional<ProducerSnapshot> producers)
             implements FetchResult {}
 
     record Failed(long fetchId, Errors error) implements FetchResult {}

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.util.Optional;
@@ -13,8 +14,7 @@ public sealed interface FollowerCheck {
     record Diverged(EpochEnd end, PartitionView view) implements FollowerCheck {}
 
     /// See [FetchResult.OutOfRange] for `producers`.
-    record OutOfRange(long startOffset, long endOffset, Optional<ProducerSnapshot> producers)
-            implements FollowerCheck {}
+    record OutOfRange(LogStart start, long endOffset, Optional<ProducerSnapshot> producers) implements FollowerCheck {}
 
     /// NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or STALE_BROKER_EPOCH.
     record Rejected(Errors error) implements FollowerCheck {}

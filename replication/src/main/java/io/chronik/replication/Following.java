@@ -46,10 +46,18 @@ final class Following implements ReplicaRole {
     private State state = State.SYNCING;
     private long pendingFetchId = NO_FETCH;
     private long leaderHighWatermark;
-    private long leaderStartOffset;
+    private final LeaderStart leaderStart;
 
-    Following(ReplicaState replica) {
+    /// A committed log end whose leader epoch the leader no longer knows, or -1.
+    private long uncheckedEndOffset = -1;
+
+    Following(ReplicaState replica, long maxLagMs) {
         this.replica = replica;
+        this.leaderStart = new LeaderStart(replica, maxLagMs);
+    }
+
+    long disputedStartOffset() {
+        return leaderStart.disputedOffset();
     }
 
     private void become(State next) {
@@ -72,7 +80,7 @@ final class Following implements ReplicaRole {
         if (replica.syncIfNeeded()) return;
         LogView durable = replica.log.view();
         learnHighWatermark(durable);
-        adoptLogStartOffset();
+        leaderStart.adopt(leaderHighWatermark > durable.endOffset());
         fetch(replica.log.view());
     }
 
@@ -95,7 +103,7 @@ final class Following implements ReplicaRole {
                         assignment.leader(),
                         assignment.leaderEpoch(),
                         log.endOffset(),
-                        lastFetchedEpoch(log),
+                        log.endOffset() == uncheckedEndOffset ? -1 : lastFetchedEpoch(log),
                         log.startOffset(),
                         replica.highWatermark()));
     }
@@ -108,9 +116,13 @@ final class Following implements ReplicaRole {
     }
 
     private void fetchLater(long delayMs) {
+        later(delayMs, this::syncThenFetch);
+    }
+
+    private void later(long delayMs, Runnable retry) {
         become(State.WAITING);
         replica.lane.after(delayMs, () -> {
-            if (replica.role() == this && state == State.WAITING) syncThenFetch();
+            if (replica.role() == this && state == State.WAITING) retry.run();
         });
     }
 
@@ -150,7 +162,7 @@ final class Following implements ReplicaRole {
         switch (replica.log.appendAsFollower(fetched.records(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
                 leaderHighWatermark = fetched.leaderHighWatermark();
-                leaderStartOffset = fetched.leaderStartOffset();
+                leaderStart.onReported(fetched.leaderStart());
                 syncThenFetch();
             }
             case FollowerAppend.Rejected(String why) -> {
@@ -170,39 +182,35 @@ final class Following implements ReplicaRole {
     /// emptied.
     private void restartIfLeaderStartsAtEnd(FetchResult.Records fetched) {
         LogView own = replica.log.view();
-        if (fetched.leaderStartOffset() < own.endOffset() || own.startOffset() == own.endOffset()) return;
+        if (fetched.leaderStart().offset() < own.endOffset() || own.startOffset() == own.endOffset()) return;
         for (var batch : fetched.records().batches()) {
             if (batch.baseOffset() < own.endOffset()) replica.restartAt(own.endOffset());
             return;
         }
     }
 
-    /// Adopts the leader's log start offset, but not beyond the local high watermark, which must stay within the
-    /// log.
-    private void adoptLogStartOffset() {
-        long start = Math.min(leaderStartOffset, replica.highWatermark());
-        if (start <= replica.log.view().startOffset()) return;
-        try {
-            replica.log.advanceStartOffset(start);
-            replica.publish();
-        } catch (LogFailure failure) {
-            LOG.atWarn()
-                    .addKeyValue("partition", replica.id)
-                    .setCause(failure)
-                    .log("a follower could not advance its log start offset; retrying");
-        }
+    private void onOutOfRange(FetchResult.OutOfRange range) {
+        long startOffset = range.leaderStart().offset();
+        long ownEnd = replica.log.view().endOffset();
+        if (ownEnd < startOffset || (ownEnd == startOffset && range.producers().isPresent())) restart(range, ownEnd);
+        else truncateTo(Math.min(range.leaderEndOffset(), ownEnd));
     }
 
-    private void onOutOfRange(FetchResult.OutOfRange range) {
-        long leaderStart = range.leaderStartOffset();
-        long leaderEnd = range.leaderEndOffset();
-        long ownEnd = replica.log.view().endOffset();
-        if (ownEnd < leaderStart || (ownEnd == leaderStart && range.producers().isPresent())) {
-            replica.restartAt(leaderStart);
+    /// The leader has deleted all offsets of this log.
+    private void restart(FetchResult.OutOfRange range, long ownEnd) {
+        leaderStart.onReported(range.leaderStart());
+        boolean isCommitted = replica.highWatermark() == range.leaderStart().offset()
+                && replica.assignment().uncleanEpoch() <= replica.highWatermarkEpoch();
+        if (leaderStart.permits(ownEnd, ownEnd < range.leaderEndOffset())) {
+            replica.restartAt(range.leaderStart());
             range.producers().ifPresent(replica.log::adoptProducers);
             syncThenFetch();
+        } else if (isCommitted) {
+            uncheckedEndOffset = ownEnd;
+            syncThenFetch();
         } else {
-            truncateTo(Math.min(leaderEnd, ownEnd));
+            if (leaderStart.disputedOffset() > 0) replica.requestQuarantine();
+            later(RETRY_FETCH_MS, () -> fetch(replica.log.view()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
@@ -299,6 +300,7 @@ final class Leading implements ReplicaRole {
     FollowerCheck onFollowerFetch(FollowerPosition position) {
         Optional<FollowerCheck> other = check(position, replica.view());
         if (other.isPresent()) return other.get();
+        progress.onStartReported(position.replica(), position.nodeEpoch(), position.logStartOffset());
         boolean moved = progress.advance(
                 position.replica(),
                 position.nodeEpoch(),
@@ -307,11 +309,20 @@ final class Leading implements ReplicaRole {
                 replica.lane.nowMs());
         long lowest = lowWatermark();
         progress.keepsFrom(position.replica(), position.logStartOffset());
+        confirmStart();
         if (moved) onProgress();
         else if (lowWatermark() > lowest) replica.notifyListeners();
         if (!replica.assignment().isr().contains(position.replica())
                 || replica.assignment().hasElr()) proposeIsr();
         return new FollowerCheck.Serve(replica.view());
+    }
+
+    private void confirmStart() {
+        LogStart start = replica.log.start();
+        long offset = Math.min(start.offset(), progress.deletedByFollowerOffset());
+        if (offset <= start.confirmedOffset()) return;
+        replica.log.advanceStartOffset(offset);
+        replica.publish();
     }
 
     /// Validates a follower's fetch. Empty if it is valid, in which case its position is recorded.
@@ -337,7 +348,7 @@ final class Leading implements ReplicaRole {
                 && (position.fetchOffset() < log.startOffset() || mayDivergeBelowStart(position, view));
         if (inside && !skipsRecords) return Optional.empty();
         return Optional.of(new FollowerCheck.OutOfRange(
-                log.startOffset(),
+                view.localStart(),
                 log.endOffset(),
                 skipsRecords ? Optional.of(replica.log.producersAtStart()) : Optional.empty()));
     }

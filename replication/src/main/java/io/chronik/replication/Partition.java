@@ -215,7 +215,7 @@ public final class Partition {
     }
 
     private void follow() {
-        Following following = new Following(replica);
+        Following following = new Following(replica, maxLagMs);
         replica.become(following);
         following.begin();
     }
@@ -481,7 +481,7 @@ public final class Partition {
     public long dropUploaded(long endOffset) {
         RemotePart remote = replica.remote();
         if (replica.isClosed() || !remote.isServed()) return 0;
-        replica.log.advanceStartOffset(Math.min(Math.min(endOffset, remote.endOffset()), replica.highWatermark()));
+        replica.log.advanceStartOffset(Math.min(Math.min(endOffset, remote.endOffset()), replica.deletableEndOffset()));
         return deleteOldSegments(replica.log.view().startOffset());
     }
 
@@ -525,6 +525,11 @@ public final class Partition {
     /// See [PartitionLog#isBroken]. Any thread.
     public boolean isBroken() {
         return replica.log.isBroken();
+    }
+
+    /// Whether this follower can continue only with an empty log, and may not delete its records. Any thread.
+    public boolean needsQuarantine() {
+        return replica.needsQuarantine();
     }
 
     /// Heals the checkpoints, and returns the damage that needs a copy. Empty if the replica is closed.

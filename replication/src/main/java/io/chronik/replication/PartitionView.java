@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 
@@ -11,6 +12,8 @@ import io.chronik.log.read.LogView;
 ///
 /// `log` is the local log. If the partition is `tiered`, or about to be, its older records can be in the object store
 /// only, and consumers read [#whole()].
+///
+/// `disputedStartOffset` is 0, unless this follower keeps records below it that its leader has deleted too early.
 public record PartitionView(
         Assignment assignment,
         Role role,
@@ -19,7 +22,9 @@ public record PartitionView(
         boolean servesLatest,
         LogView log,
         RemotePart remote,
-        boolean tiered) {
+        boolean tiered,
+        LogStart localStart,
+        long disputedStartOffset) {
     public enum Role {
         LEADING,
         FOLLOWING,
@@ -47,7 +52,23 @@ public record PartitionView(
 
     /// This view without the local records below `offset`, so that a [RemotePart.Reader] downloads those.
     public PartitionView localFrom(long offset) {
-        return new PartitionView(assignment, role, highWatermark, lso, servesLatest, log.from(offset), remote, tiered);
+        return new PartitionView(
+                assignment,
+                role,
+                highWatermark,
+                lso,
+                servesLatest,
+                log.from(offset),
+                remote,
+                tiered,
+                localStart,
+                disputedStartOffset);
+    }
+
+    /// The leader epoch to tell a consumer that starts at `offset`. It is -1 for an unseen batch, because a wrong one
+    /// would look like a truncation. At the end of the log, the next record will have the current epoch.
+    public int epochAt(long offset) {
+        return log.seenFrom(offset) > offset ? -1 : whole().epochAt(offset).orElse(leaderEpoch());
     }
 
     public long lastStableOffset() {

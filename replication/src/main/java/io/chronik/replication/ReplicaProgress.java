@@ -42,6 +42,7 @@ final class ReplicaProgress {
     private int minInSync;
     private boolean hasElr;
     private long ownDurableEnd;
+    private long deletedByFollowerOffset;
     private long highWatermark;
 
     private static final class Follower {
@@ -109,6 +110,19 @@ final class ReplicaProgress {
         follower.leaderEnd = leaderEnd;
         follower.fetchedMs = nowMs;
         return moveHighWatermark();
+    }
+
+    /// Notes whether `replica` has deleted records that it was known to have. One that merely began its log at the
+    /// leader's start has decided nothing. Call before [#advance].
+    void onStartReported(int replica, long nodeEpoch, long startOffset) {
+        Follower follower = followers.get(replica);
+        if (follower == null || startOffset <= follower.startOffset || startOffset > follower.durableEnd) return;
+        if (follower.nodeEpoch == nodeEpoch && isr.contains(replica))
+            deletedByFollowerOffset = Math.max(deletedByFollowerOffset, startOffset);
+    }
+
+    long deletedByFollowerOffset() {
+        return deletedByFollowerOffset;
     }
 
     /// Records the log start offset of `replica`. Call after [#advance].

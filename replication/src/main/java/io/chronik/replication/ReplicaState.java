@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
@@ -38,6 +39,7 @@ final class ReplicaState {
     private boolean checkpointTooHigh;
     private long lastFetchId;
     private long nextExpiryMs = Long.MAX_VALUE;
+    private volatile boolean needsQuarantine;
     private volatile PartitionView view;
 
     ReplicaState(
@@ -98,12 +100,23 @@ final class ReplicaState {
         if (remote.isServed()) log.advanceStartOffset(Math.min(remote.startOffset(), highWatermark));
     }
 
+    /// How far the local log may be deleted. The producers of unseen batches can still retry them as long as the
+    /// object store serves them, so those are repaired first.
+    long deletableEndOffset() {
+        if (!remote.isServed()) return highWatermark;
+        return log.view()
+                .awaitedUnseen()
+                .map(range -> Math.min(highWatermark, Math.max(remote.startOffset(), range.fromOffset())))
+                .orElse(highWatermark);
+    }
+
     ReplicaRole role() {
         return role;
     }
 
     void become(ReplicaRole next) {
         role = next;
+        needsQuarantine = false;
     }
 
     boolean isClosed() {
@@ -202,8 +215,21 @@ final class ReplicaState {
 
     /// Empties the log and starts it at `offset`. Everything below was committed and has been deleted.
     void restartAt(long offset) {
-        log.restartAt(offset);
-        highWatermark = Math.max(highWatermark, offset);
+        restartAt(LogStart.confirmed(offset));
+    }
+
+    void restartAt(LogStart start) {
+        log.restartAt(start);
+        highWatermark = Math.max(highWatermark, start.offset());
+    }
+
+    void requestQuarantine() {
+        needsQuarantine = true;
+    }
+
+    /// Any thread.
+    boolean needsQuarantine() {
+        return needsQuarantine;
     }
 
     // ---- Publishing ----
@@ -254,7 +280,9 @@ final class ReplicaState {
                 servesLatest,
                 log.view(),
                 remote,
-                isTiered());
+                isTiered(),
+                log.start(),
+                role instanceof Following following ? following.disputedStartOffset() : 0);
     }
 
     Set<HighWatermarkListener> listeners() {

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,8 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     private void answer(MemoryRecords records, long highWatermark) {
-        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), records, highWatermark, 0));
+        partition.onFetched(
+                new FetchResult.Records(peers.lastPoint().fetchId(), records, highWatermark, LogStart.confirmed(0)));
     }
 
     private void followWithTwoRecords() {
@@ -158,7 +160,7 @@ class FollowingPartitionTest extends OneReplica {
 
         // When
         if (successor.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0))
-                instanceof FollowerCheck.OutOfRange(long start, long end, var producers)) {
+                instanceof FollowerCheck.OutOfRange(var start, long end, var producers)) {
             partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), start, end, producers));
         }
         partition.assign(led(SELF, 3, 3, SELF));
@@ -175,7 +177,8 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), 100, 200, Optional.empty()));
+        partition.onFetched(new FetchResult.OutOfRange(
+                peers.lastPoint().fetchId(), LogStart.confirmed(100), 200, Optional.empty()));
         syncer.runRound();
 
         // Then
@@ -189,7 +192,8 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), fetched(2, 1, "c"), 3, 2));
+        partition.onFetched(
+                new FetchResult.Records(peers.lastPoint().fetchId(), fetched(2, 1, "c"), 3, LogStart.confirmed(2)));
 
         // Then
         assertThat(partition.view().highWatermark()).isEqualTo(1);
@@ -210,7 +214,7 @@ class FollowingPartitionTest extends OneReplica {
         batch.setPartitionLeaderEpoch(2);
 
         // When
-        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), three, 4, 2));
+        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), three, 4, LogStart.confirmed(2)));
         syncer.runRound();
 
         // Then

@@ -188,7 +188,7 @@ class TieredPartitionTest extends OneReplica {
         Partition fresh = open(TIERED, 1);
         fresh.assign(led(OTHER, 1, 1, OTHER));
         fresh.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), rejection.startOffset(), rejection.endOffset(), rejection.producers()));
+                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.producers()));
 
         // When
         fresh.assign(elected(2, -1));
@@ -209,13 +209,13 @@ class TieredPartitionTest extends OneReplica {
         deposed.assign(led(OTHER, 2, 2, OTHER));
         tiered.assign(elected(2, -1));
         write(tiered, Batches.of(100, "committed"));
-        tiered.assignRemote(served(0, 1, 2));
+        for (Partition replica : List.of(tiered, deposed)) replica.assignRemote(served(0, 1, 2));
         tiered.deleteOldSegments();
 
         // When
         var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0));
         deposed.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), rejection.startOffset(), rejection.endOffset(), rejection.producers()));
+                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.producers()));
         deposed.assign(elected(3, -1));
         write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
 

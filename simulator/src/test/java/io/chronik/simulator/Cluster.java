@@ -113,6 +113,9 @@ public final class Cluster {
             topics.bootstrap().add(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
         if (tiered && !badMachine.exists())
             topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
+        if (badMachine.exists())
+            topics.bootstrap()
+                    .addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE));
         if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());

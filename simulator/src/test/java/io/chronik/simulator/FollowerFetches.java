@@ -88,7 +88,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                             point.fetchId(),
                             diverged.end().epoch(),
                             diverged.end().endOffset()));
-                case FollowerCheck.OutOfRange(long start, long end, var producers) ->
+                case FollowerCheck.OutOfRange(var start, long end, var producers) ->
                     asked.answer(new FetchResult.OutOfRange(point.fetchId(), start, end, producers));
                 case FollowerCheck.Rejected(Errors error) -> asked.answer(failed(point, error));
             }
@@ -144,17 +144,14 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     point.fetchId(),
                     MemoryRecords.readableRecords(slice.copy()),
                     view.highWatermark(),
-                    view.log().startOffset());
+                    view.localStart());
         } catch (OffsetOutOfRange e) {
             if (view.remote().isServed()) {
                 return new FetchResult.Records(
-                        point.fetchId(),
-                        MemoryRecords.EMPTY,
-                        view.highWatermark(),
-                        view.log().startOffset());
+                        point.fetchId(), MemoryRecords.EMPTY, view.highWatermark(), view.localStart());
             }
             return new FetchResult.OutOfRange(
-                    point.fetchId(), view.log().startOffset(), view.log().endOffset(), Optional.empty());
+                    point.fetchId(), view.localStart(), view.log().endOffset(), Optional.empty());
         } catch (LogFailure | LogDamaged | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.
             return failed(point, Errors.KAFKA_STORAGE_ERROR);

@@ -6,6 +6,7 @@ import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.config.TailOptions;
+import io.chronik.log.sync.CommitJournal;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -144,6 +145,10 @@ public final class SimulatedNode {
                 .filter(disk::exists)
                 .findFirst()
                 .orElse(SimulatedLogs.directory(DATA, id));
+    }
+
+    public Path journal() {
+        return DATA.resolve(CommitJournal.FILE);
     }
 
     Uuid directoryId() {
@@ -535,7 +540,8 @@ public final class SimulatedNode {
         }
 
         private void compareClocks() {
-            image.addListener(new ClockExchange(id, clock, peers, _ -> true, process.quietLane()));
+            image.addListener(new ClockExchange(
+                    id, clock, peers, () -> metadata.position().voters(), process.quietLane()));
             ProtocolExtensions readings =
                     new ProtocolExtensions(Map.of(ClockExchange.TAG, ClockExchange.handler(clock)));
             handlers.computeIfPresent(ApiKeys.DESCRIBE_CLUSTER, (_, others) -> readings.orElse(others));

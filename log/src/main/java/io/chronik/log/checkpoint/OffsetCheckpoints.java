@@ -18,29 +18,40 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     public static final String CLEAN_END = "cleaner-offset-checkpoint";
     public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     private static final String VERSION = "0";
+    private static final String WITH_CONFIRMED_OFFSET = "1";
 
     public static OffsetCheckpoints of(LogFiles files) {
         return new OffsetCheckpoints(files.disk(), files.directory());
     }
 
     /// Durable when it returns, because no other file records what was deleted.
-    public void writeStartOffset(long startOffset) throws IOException {
+    public void writeStart(LogStart start) throws IOException {
         directory.create();
-        file(START_OFFSET).write(List.of(VERSION, Long.toString(startOffset)), Sync.BEFORE_RENAME);
+        file(START_OFFSET).write(lines(start), Sync.BEFORE_RENAME);
         directory.sync();
     }
 
-    public OptionalLong readStartOffset() throws IOException {
-        Optional<List<String>> lines = file(START_OFFSET).read();
-        return lines.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Long.parseLong(lines.get().getLast()));
+    /// The version, the confirmed offset if it differs, and the start offset. Older releases read only the last line.
+    private static List<String> lines(LogStart start) {
+        return start.isConfirmed()
+                ? lines(start.offset())
+                : List.of(WITH_CONFIRMED_OFFSET, Long.toString(start.confirmedOffset()), Long.toString(start.offset()));
+    }
+
+    private static List<String> lines(long offset) {
+        return List.of(VERSION, Long.toString(offset));
+    }
+
+    public Optional<LogStart> readStart() throws IOException {
+        return file(START_OFFSET)
+                .read()
+                .map(lines -> new LogStart(Long.parseLong(lines.getLast()), Long.parseLong(lines.get(1))));
     }
 
     /// The log has been compacted below `offset`, so offsets may be missing there. Losing this file costs one more
     /// compaction pass.
     public void writeCleanEnd(long offset) throws IOException {
-        file(CLEAN_END).write(List.of(VERSION, Long.toString(offset)), Sync.LATER);
+        file(CLEAN_END).write(lines(offset), Sync.LATER);
     }
 
     public OptionalLong readCleanEnd() throws IOException {
@@ -71,16 +82,17 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     }
 
     /// Rewrites the files that do not have these values on the disk.
-    public void heal(long startOffset, long cleanEndOffset) throws IOException {
-        if (!holds(START_OFFSET, startOffset)) writeStartOffset(startOffset);
-        if (disk.exists(directory.file(CLEAN_END)) && !holds(CLEAN_END, cleanEndOffset)) writeCleanEnd(cleanEndOffset);
+    public void heal(LogStart start, long cleanEndOffset) throws IOException {
+        if (!holds(START_OFFSET, lines(start))) writeStart(start);
+        if (disk.exists(directory.file(CLEAN_END)) && !holds(CLEAN_END, lines(cleanEndOffset)))
+            writeCleanEnd(cleanEndOffset);
     }
 
-    private boolean holds(String name, long offset) {
+    private boolean holds(String name, List<String> expected) {
         try {
-            if (!disk.exists(directory.file(name))) return offset == 0;
+            if (!disk.exists(directory.file(name))) return expected.equals(lines(0));
             directory.dropCached(directory.file(name));
-            return file(name).read().equals(Optional.of(List.of(VERSION, Long.toString(offset))));
+            return file(name).read().equals(Optional.of(expected));
         } catch (IOException unreadable) {
             return false;
         }

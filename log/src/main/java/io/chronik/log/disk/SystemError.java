@@ -6,6 +6,7 @@ import java.util.function.IntFunction;
 /// on the locale and the libc, so the message is compared with what that libc returns for the errno.
 public enum SystemError {
     NOT_PERMITTED(1, "Operation not permitted"),
+    IO_ERROR(5, "Input/output error"),
     PERMISSION_DENIED(13, "Permission denied"),
     INVALID_ARGUMENT(22, "Invalid argument"),
     NO_SPACE(28, "No space left on device"),

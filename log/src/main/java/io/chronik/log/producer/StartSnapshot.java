@@ -27,12 +27,22 @@ public record StartSnapshot(LogFiles files) {
                 .orElse(known);
     }
 
+    /// Whether the disk has an intact snapshot that is not from before `offset`.
+    public boolean covers(long offset) {
+        try {
+            files.directory().dropCached(path());
+            return read().filter(stored -> stored.offset() >= offset).isPresent();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /// Call it before the log loses its start, and sync the directory afterwards.
     public void delete() throws IOException {
         if (read().isPresent()) files.disk().delete(path());
     }
 
-    private Optional<ProducerSnapshot> read() throws IOException {
+    public Optional<ProducerSnapshot> read() throws IOException {
         return CheckpointFile.readAll(files.disk(), path()).flatMap(ProducerSnapshot::decode);
     }
 

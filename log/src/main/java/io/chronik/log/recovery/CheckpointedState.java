@@ -2,11 +2,13 @@ package io.chronik.log.recovery;
 
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
@@ -103,11 +105,12 @@ final class CheckpointedState {
     }
 
     /// The log start offset. It is never taken from the segment files, or losing one would raise it.
-    long startOffset() throws IOException {
-        long stored = names.contains(OffsetCheckpoints.START_OFFSET)
-                ? OffsetCheckpoints.of(files).readStartOffset().orElse(0)
-                : 0;
-        return Math.max(stored, checkpoint().map(LogCheckpoint::startOffset).orElse(0L));
+    LogStart start() throws IOException {
+        LogStart noted = new LogStart(
+                Math.max(0, checkpoint().map(LogCheckpoint::startOffset).orElse(0L)), 0);
+        return names.contains(OffsetCheckpoints.START_OFFSET)
+                ? OffsetCheckpoints.of(files).readStart().map(noted::max).orElse(noted)
+                : noted;
     }
 
     /// What a damaged commit journal has shown to be durable.
@@ -123,6 +126,10 @@ final class CheckpointedState {
         }
         if (!names.contains(ProducerSnapshot.FILE)) return Optional.empty();
         return ifReadable(() -> ProducerSnapshot.read(files.disk(), files.directory()));
+    }
+
+    Optional<ProducerSnapshot> producersAtStart() {
+        return names.contains(StartSnapshot.FILE) ? ifReadable(new StartSnapshot(files)::read) : Optional.empty();
     }
 
     Optional<LeaderEpochHistory> epochs() {

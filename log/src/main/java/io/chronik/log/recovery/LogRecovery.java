@@ -3,6 +3,7 @@ package io.chronik.log.recovery;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
@@ -40,7 +41,7 @@ public final class LogRecovery {
     public record Recovered(
             List<Segment> segments,
             boolean rolled,
-            long startOffset,
+            LogStart start,
             long endOffset,
             long recoveryPoint,
             long cleanEndOffset,
@@ -68,12 +69,13 @@ public final class LogRecovery {
         Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
         return known.isPresent()
                 ? recover(known.get(), durableOffset)
-                : new Recovered(List.of(), false, 0, 0, 0, 0, LeaderEpochHistory.EMPTY, producers);
+                : new Recovered(List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers);
     }
 
     private Recovered recover(CheckpointedState known, long durableOffset) throws IOException {
         List<Long> bases = known.segmentBases();
-        long startOffset = known.startOffset();
+        LogStart start = known.start();
+        long startOffset = start.offset();
         SegmentRecovery segments = new SegmentRecovery(files, settings, known, startOffset, foundDurable, nowMs);
         segments.run(dropBelow(startOffset, bases, known), durableOffset);
         long endOffset = segments.endOffset();
@@ -82,7 +84,7 @@ public final class LogRecovery {
         return new Recovered(
                 segments.segments(),
                 segments.rolled(),
-                startOffset,
+                start,
                 endOffset,
                 // The log's own checkpoint: state from the clean shutdown must be checkpointed again before
                 // retention relies on it.
@@ -96,7 +98,9 @@ public final class LogRecovery {
     /// are still needed to rebuild producer state stay until the next retention run.
     private List<Long> dropBelow(long startOffset, List<Long> bases, CheckpointedState known) throws IOException {
         if (bases.size() < 2) return bases;
-        long needed = known.producers().map(ProducerSnapshot::offset).orElse(0L);
+        long needed = Math.max(
+                known.producers().map(ProducerSnapshot::offset).orElse(0L),
+                known.producersAtStart().map(ProducerSnapshot::offset).orElse(0L));
         int kept = 0;
         while (kept + 1 < bases.size() && bases.get(kept + 1) <= Math.min(startOffset, needed)) kept++;
         for (long base : bases.subList(0, kept)) {
@@ -116,9 +120,13 @@ public final class LogRecovery {
             throws IOException {
         HeaderReplay log = new HeaderReplay(segments, files);
         ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
-        ProducerSnapshot snapshot = new StartSnapshot(files).orElse(checkpointed, log, endOffset);
+        // A power failure can bring back some of the deleted segments, with gaps between them.
+        Optional<ProducerSnapshot> atStart = known.producersAtStart()
+                .filter(stored -> stored.offset() > checkpointed.offset() && stored.offset() <= startOffset);
+        ProducerSnapshot snapshot =
+                atStart.isPresent() ? atStart.get() : new StartSnapshot(files).orElse(checkpointed, log, endOffset);
         producers.restore(snapshot, log, endOffset);
-        if (!files.damage().ranges().isEmpty()) producers.remember(snapshot);
+        if (atStart.isPresent() || !files.damage().ranges().isEmpty()) producers.remember(snapshot);
         long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
@@ -134,6 +142,8 @@ public final class LogRecovery {
                 if (BatchHeader.lastOffset(buffer, at) >= producersFrom) producers.onAppended(buffer, at, nowMs);
             });
         }
+        if (checkpoint.isEmpty() || checkpoint.get().damage().isEmpty())
+            files.damage().onProducersKnownBelow(producersFrom);
         return epochs.history.before(endOffset).from(startOffset);
     }
 

@@ -316,7 +316,8 @@ final class SegmentRecovery {
             segment.skipTo(scanner.end(), expectedOffset);
             return true;
         }
-        if (scanner.isUnreadableFrom(goodEnd)) throw new IOException("cannot read the end of " + file.path());
+        if (scanner.isUnreadableFrom(goodEnd))
+            throw new IOException("cannot read the end of " + file.path() + ": Input/output error");
         // Trailing zeros are normal for a busy log, whose blocks are preallocated.
         (last && scanner.zerosEnd(goodEnd, scanner.end()) == scanner.end() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("segment", file.path())

@@ -9,9 +9,11 @@ import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// that began before them and ended among them. The transaction index tells which of those were aborted. If it was
 /// built without these offsets, the outcome is unknown, and they are all aborted. Reads the whole log.
 final class SkippedRange {
-    private record Open(short epoch, long firstOffset) {}
+    private record Open(short epoch, long firstOffset, int lastSequence) {}
 
     private final LogState log;
     private final long fromOffset;
@@ -32,6 +34,9 @@ final class SkippedRange {
 
     /// By producer id, whether such a transaction goes on after the range, if the later batches show it.
     private final Map<Long, Boolean> continues = new HashMap<>();
+
+    /// The producers whose first batch after the range has been read.
+    private final Set<Long> resumed = new HashSet<>();
 
     SkippedRange(LogState log, long fromOffset, long toOffset) {
         this.log = log;
@@ -73,8 +78,13 @@ final class SkippedRange {
         long producerId = BatchHeader.producerId(header, 0);
         if (BatchHeader.isControl(header, 0)) open.remove(producerId);
         else
-            open.putIfAbsent(
-                    producerId, new Open(BatchHeader.producerEpoch(header, 0), BatchHeader.baseOffset(header, 0)));
+            open.merge(
+                    producerId,
+                    new Open(
+                            BatchHeader.producerEpoch(header, 0),
+                            BatchHeader.baseOffset(header, 0),
+                            BatchHeader.lastSequence(header, 0)),
+                    (first, last) -> new Open(first.epoch, first.firstOffset, last.lastSequence));
     }
 
     private void onLater(ByteBuffer header) {
@@ -84,8 +94,18 @@ final class SkippedRange {
         EndMarker.Written marker = EndMarker.read(header, 0);
         if (marker != null) {
             EndMarker.Began began = marker.began();
-            continues.putIfAbsent(producerId, began == null || began.firstOffset() <= transaction.firstOffset);
+            // Under transaction version 1, this commit may be that of the next transaction after a lost abort.
+            boolean mayBeNext = isUnseen() && marker.marker().producerEpoch() != transaction.epoch + 1;
+            continues.putIfAbsent(
+                    producerId, began == null ? !mayBeNext : began.firstOffset() <= transaction.firstOffset);
         } else if (BatchHeader.producerEpoch(header, 0) > transaction.epoch) continues.putIfAbsent(producerId, false);
+        else if (resumed.add(producerId)
+                && BatchHeader.baseSequence(header, 0) - 1L - transaction.lastSequence == toOffset - fromOffset)
+            continues.putIfAbsent(producerId, true); // Its own records fill the range.
+    }
+
+    private boolean isUnseen() {
+        return log.seenFrom(fromOffset) > fromOffset;
     }
 
     private NavigableMap<Long, ByteBuffer> markers() throws IOException {
@@ -95,7 +115,7 @@ final class SkippedRange {
             Open aborted = abort.getValue().firstOffset() < fromOffset ? open.remove(abort.getKey()) : null;
             if (aborted != null) markers.put(offset, marker(abort.getKey(), aborted, abort.getValue()));
         });
-        boolean unseen = log.seenFrom(fromOffset) > fromOffset;
+        boolean unseen = isUnseen();
         long offset = fromOffset;
         for (var entry : open.entrySet()) {
             Open transaction = entry.getValue();

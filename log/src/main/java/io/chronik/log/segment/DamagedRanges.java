@@ -127,6 +127,11 @@ public final class DamagedRanges {
         return true;
     }
 
+    /// A snapshot has the producers of whatever was dropped below `offset`.
+    public synchronized void onProducersKnownBelow(long offset) {
+        if (forgottenEndOffset <= offset) forgottenEndOffset = 0;
+    }
+
     /// The end of the unseen ranges that were dropped unrepaired since the last call, or 0.
     public synchronized long takeForgottenEndOffset() {
         long taken = forgottenEndOffset;

@@ -13,12 +13,16 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.DamagedRange;
@@ -313,6 +317,25 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aRestartConfirmsNoDeletionButThoseOfAnOlderRelease() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.log.advanceStartOffset(2);
+        own.log.deleteOldSegments(2 * BATCHES, MUCH_LATER_MS);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.start()).isEqualTo(new LogStart(2 * BATCHES, 2));
+        CheckpointFile file =
+                new CheckpointFile(own.disk, own.logs.directory().resolve(OffsetCheckpoints.START_OFFSET));
+        file.write(List.of("0", file.read().orElseThrow().getLast()), CheckpointFile.Sync.BEFORE_RENAME);
+        own.restart();
+        assertThat(own.log.start()).isEqualTo(LogStart.confirmed(2 * BATCHES));
+    }
+
+    @Test
     void anIdleLogRemembersItsDamageWhenItIsOpenedAgain() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
@@ -332,8 +355,10 @@ class SegmentRepairTest {
     void aScrubRewritesEveryOtherFile() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
-        own.log.advanceStartOffset(2);
-        own.checkpoint();
+        own.log.setUploaded(new Uploaded(50, NOW_MS));
+        own.log.advanceStartOffset(50);
+        own.log.deleteOldSegments(50, NOW_MS);
+        assertThat(own.files(StartSnapshot.FILE)).hasSize(1);
         for (Path file : own.files("")) {
             if (file.toString().endsWith(".log")) continue;
             byte[] before = own.disk.content(file);
@@ -392,6 +417,44 @@ class SegmentRepairTest {
         assertThatThrownBy(() -> own.log.view().aborted(0, 2)).isInstanceOf(LogDamaged.class);
         own.log.onNoIntactCopy(own.log.view().damage());
         own.append(batch(BATCHES));
+    }
+
+    @Test
+    void retentionWaitsForTheRepairOfBatchesWhoseAgeIsUnknown() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        for (long timeMs : List.of(1L, NOW_MS, 1L)) own.append(Batches.of(timeMs, "v"));
+        TestLogs.sync(own.log);
+        own.flipAt(1);
+        own.restart();
+        own.log.repairWith(() -> {});
+
+        // When
+        own.log.deleteOldSegments(3, NOW_MS + PLAIN.retention().ms());
+
+        // Then
+        assertThat(own.log.view().startOffset()).isZero();
+    }
+
+    @Test
+    void aDeletedSegmentThatComesBackErasesNoProducer() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        Path first = own.logs.segment(0);
+        byte[] content = own.disk.content(first);
+        own.log.setUploaded(new Uploaded(2 * BATCHES, NOW_MS));
+        own.log.advanceStartOffset(2 * BATCHES);
+        own.log.deleteOldSegments(2 * BATCHES, NOW_MS);
+
+        // When
+        own.disk.open(first, true).close();
+        own.disk.replace(first, content);
+        own.files(LogCheckpoint.FILE).forEach(own.disk::remove);
+        own.restart();
+
+        // Then
+        assertThat(own.log.appendAsLeader(batch(0), 5, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
     }
 
     @Test
@@ -517,6 +580,33 @@ class SegmentRepairTest {
         assertThat(own.log.lastStableOffset(3).offset()).isEqualTo(3);
         assertThat(own.log.view().aborted(0, 3)).hasSize(aborts || unseen ? 1 : 0);
         assertThat(own.values()).endsWith("2=later");
+    }
+
+    @Test
+    void aSkippedAbortIsNotCommittedWithTheNextTransactionOfItsEpoch() throws IOException {
+        for (boolean aborts : List.of(true, false)) {
+            // Given
+            Replica own = new Replica(PLAIN);
+            int sequence = 0;
+            for (int offset = 0; offset < 4; offset++) {
+                own.log.admitTransaction(7, (short) 0, false, offset);
+                if (offset == 3 || (offset == 1 && aborts))
+                    own.log.appendMarker(new EndMarker(7, (short) 0, 0, offset == 1), 1, 5, NOW_MS);
+                else own.append(Batches.transactional(7, 0, sequence++, Batches.record(1, "k", "v")));
+            }
+            TestLogs.sync(own.log);
+            own.flipAt(1);
+            own.restart();
+
+            // When
+            try (SegmentRepair repair = own.prepare()) {
+                repair.skip(1, 2);
+                own.complete(repair, NOW_MS);
+            }
+
+            // Then
+            assertThat(own.log.view().aborted(0, 4)).hasSize(aborts ? 1 : 0);
+        }
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -41,7 +41,7 @@ public final class ClockExchange implements ImageListener {
     private final int nodeId;
     private final ClusterClock clock;
     private final PeerNetwork network;
-    private final IntPredicate isVoter;
+    private final Supplier<Set<Integer>> voters;
     private final Lane lane;
     private final ClockReport report;
     private final long startMs;
@@ -55,11 +55,12 @@ public final class ClockExchange implements ImageListener {
     /// `reading` is empty for a node of a release that does not tell its time.
     private record Response(Optional<ClockReading> reading, long receivedMs) {}
 
-    public ClockExchange(int nodeId, ClusterClock clock, PeerNetwork network, IntPredicate isVoter, Lane lane) {
+    public ClockExchange(
+            int nodeId, ClusterClock clock, PeerNetwork network, Supplier<Set<Integer>> voters, Lane lane) {
         this.nodeId = nodeId;
         this.clock = clock;
         this.network = network;
-        this.isVoter = isVoter;
+        this.voters = voters;
         this.lane = lane;
         this.report = new ClockReport(nodeId, clock);
         this.startMs = clock.steadyMs();
@@ -99,7 +100,7 @@ public final class ClockExchange implements ImageListener {
     private void poll() {
         publish();
         peers.forEach(peer -> ask(peer.id()));
-        if (isScheduled || peers.isEmpty()) return;
+        if (isScheduled || (peers.isEmpty() && voters.get().size() <= 1)) return;
         isScheduled = true;
         lane.after(INTERVAL_MS, () -> {
             isScheduled = false;
@@ -144,11 +145,15 @@ public final class ClockExchange implements ImageListener {
                 .toList();
         boolean hasOlderPeer = readings.size() < responses.size();
         clock.onReadings(
-                readings, hasOlderPeer || (isRegistered && peers.stream().allMatch(peer -> isGone(peer, nowMs))));
+                readings,
+                hasOlderPeer
+                        || (isRegistered
+                                && voters.get().stream().allMatch(voter -> voter == nodeId)
+                                && peers.stream().allMatch(peer -> isGone(peer, nowMs))));
     }
 
     /// A cluster works without the nodes that do not vote, so its retention must not wait for them for ever.
     private boolean isGone(NodeImage peer, long nowMs) {
-        return nowMs - startMs > VALID_MS && peer.fenced() && !isVoter.test(peer.id());
+        return nowMs - startMs > VALID_MS && peer.fenced();
     }
 }

@@ -1,6 +1,6 @@
 package io.chronik.server.partitions;
 
-import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -8,5 +8,6 @@ import org.apache.kafka.common.TopicIdPartition;
 @FunctionalInterface
 public interface LossReport {
     /// Completes when the controller has removed the replicas from their ISRs. Fails if that is uncertain.
-    CompletableFuture<Void> lost(Collection<TopicIdPartition> replicas);
+    /// The values are the partition epochs by which this node has decided; an outdated report may be ignored.
+    CompletableFuture<Void> lost(Map<TopicIdPartition, Integer> replicas);
 }

@@ -2,7 +2,6 @@ package io.chronik.server.partitions;
 
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.server.controller.ControllerChannel;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData.DirectoryData;
-import org.apache.kafka.common.message.AssignReplicasToDirsRequestData.PartitionData;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData.TopicData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,13 +38,12 @@ public final class LostReplicaReport implements LossReport {
     }
 
     @Override
-    public CompletableFuture<Void> lost(Collection<TopicIdPartition> replicas) {
+    public CompletableFuture<Void> lost(Map<TopicIdPartition, Integer> replicas) {
         Map<Uuid, TopicData> topics = new LinkedHashMap<>();
-        for (TopicIdPartition replica : replicas) {
-            topics.computeIfAbsent(replica.topicId(), id -> new TopicData().setTopicId(id))
-                    .partitions()
-                    .add(new PartitionData().setPartitionIndex(replica.partition()));
-        }
+        replicas.forEach((replica, partitionEpoch) -> topics.computeIfAbsent(
+                        replica.topicId(), id -> new TopicData().setTopicId(id))
+                .partitions()
+                .add(LostReplicas.entry(replica.partition(), partitionEpoch)));
         var request = new AssignReplicasToDirsRequest.Builder(new AssignReplicasToDirsRequestData()
                 .setBrokerId(nodeId)
                 .setBrokerEpoch(nodeEpoch.getAsLong())

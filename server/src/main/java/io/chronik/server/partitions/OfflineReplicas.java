@@ -3,6 +3,7 @@ package io.chronik.server.partitions;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Partition;
@@ -11,6 +12,7 @@ import io.chronik.replication.WallClock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +35,16 @@ import org.slf4j.event.Level;
 /// loss again. Then it opens with what it has, and catches up. Damage inside a log is repaired in place, and
 /// takes no replica offline.
 ///
-/// An *unreadable* replica is never replaced, because its data may be intact and the disk may recover. It leaves
-/// the ISR unless it is the last member, and opening it is retried indefinitely (ADR 0037).
+/// An *unreadable* replica may be intact, and its disk may recover. It leaves the ISR unless it is the last member,
+/// and opening it is retried (ADR 0037). Only lasting I/O errors get it quarantined and copied again, and only
+/// while all other replicas are in sync.
 ///
 /// Thread-safe. Slow work runs as a step of the [PartitionRegistry].
 final class OfflineReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineReplicas.class);
     private static final long RECHECK_MS = 50;
     private static final long REPORT_AGAIN_MS = 1_000;
+    private static final int MAX_IO_ERRORS = 8;
 
     /// What this class needs from the [PartitionRegistry].
     interface Registry {
@@ -66,6 +70,9 @@ final class OfflineReplicas {
     private final Registry registry;
     private final Lane lane;
     private final Map<TopicIdPartition, ReplicaLoss> lost = new ConcurrentHashMap<>();
+
+    /// How often an I/O error has kept an unreadable replica closed.
+    private final Map<TopicIdPartition, Integer> ioErrors = new ConcurrentHashMap<>();
 
     /// The lost replicas whose logs are not closed yet.
     private final Set<TopicIdPartition> closing = ConcurrentHashMap.newKeySet();
@@ -93,6 +100,7 @@ final class OfflineReplicas {
 
     /// The replica's log has been opened, so it is online again.
     void remove(TopicIdPartition id) {
+        ioErrors.remove(id);
         lost.remove(id);
     }
 
@@ -108,12 +116,31 @@ final class OfflineReplicas {
 
     /// Adds a replica whose log could not be opened.
     void addUnreadable(TopicIdPartition id, LogFailure failure) {
+        if (SystemError.IO_ERROR.isCauseOf(failure)
+                && ioErrors.merge(id, 1, Integer::sum) >= MAX_IO_ERRORS
+                && areOthersInSync(id)) {
+            ioErrors.remove(id);
+            add(id, ReplicaLoss.PARTS);
+            return;
+        }
         boolean again = lost.put(id, ReplicaLoss.UNREADABLE) == ReplicaLoss.UNREADABLE;
         LOG.atLevel(again ? Level.DEBUG : Level.ERROR)
                 .setCause(failure)
                 .addKeyValue("partition", id)
                 .log("cannot open the partition's log; the replica stays offline and opening it is retried");
         if (report != null && !again) registry.enqueue(this::replace);
+    }
+
+    private boolean areOthersInSync(TopicIdPartition id) {
+        return registry.assigned(id)
+                .filter(state -> state.hasLeader()
+                        && !state.isr().contains(nodeId)
+                        && state.isr().size() == state.replicas().size() - 1)
+                .isPresent();
+    }
+
+    boolean contains(TopicIdPartition id) {
+        return closing.contains(id) || lost.containsKey(id);
     }
 
     int count() {
@@ -150,7 +177,7 @@ final class OfflineReplicas {
             boolean gone = view.log().sizeBytes() > 0
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
-            if (gone) takeOffline(partition, ReplicaLoss.PARTS);
+            if (gone || partition.needsQuarantine()) takeOffline(partition, ReplicaLoss.PARTS);
             else if (partition.isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
         }
     }
@@ -183,10 +210,12 @@ final class OfflineReplicas {
         LossReport to = report;
         if (to == null) return CompletableFuture.completedFuture(null);
         forgetMoved();
-        List<TopicIdPartition> reliedOn = new ArrayList<>();
+        Map<TopicIdPartition, Integer> reliedOn = new LinkedHashMap<>();
         List<TopicIdPartition> opened = new ArrayList<>();
         lost.forEach((id, loss) -> {
-            if (isReliedOn(id, loss)) reliedOn.add(id);
+            int partitionEpoch =
+                    registry.assigned(id).map(PartitionImage::partitionEpoch).orElse(-1);
+            if (isReliedOn(id, loss)) reliedOn.put(id, partitionEpoch);
             else if (loss != ReplicaLoss.UNREADABLE) opened.add(id);
         });
         if (reliedOn.isEmpty()) noneNeeded.complete(null);
@@ -196,9 +225,10 @@ final class OfflineReplicas {
 
     private void forgetMoved() {
         lost.keySet().removeIf(id -> registry.assigned(id).isEmpty());
+        ioErrors.keySet().retainAll(lost.keySet());
     }
 
-    private void reportLost(List<TopicIdPartition> reliedOn, LossReport to) {
+    private void reportLost(Map<TopicIdPartition, Integer> reliedOn, LossReport to) {
         var _ = to.lost(reliedOn).whenComplete((_, failure) -> {
             if (failure != null)
                 LOG.atWarn().setCause(failure).log("could not report lost replicas to the controller; retrying");

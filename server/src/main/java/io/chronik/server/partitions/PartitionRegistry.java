@@ -427,6 +427,10 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return offline.count();
     }
 
+    public boolean isOffline(TopicIdPartition id) {
+        return offline.contains(id);
+    }
+
     /// Takes offline the replicas whose directory has disappeared, and retries
     /// opening the unreadable ones. Runs on the calling background thread. Call it often: followers cannot fetch
     /// from such a leader, and would eventually leave the ISR. The last ISR member keeps serving from the files

@@ -141,7 +141,16 @@ final class RangeSearch {
 
     private CompletableFuture<Result> afterReplicas() {
         long deletedOffset = Math.min(Math.min(lowestStartOffset, toOffset), view.highWatermark());
-        if (state.replicas().size() > 1 && fromOffset == view.log().startOffset() && deletedOffset > fromOffset) {
+        // The producer state needs unseen batches for as long as consumers can read them.
+        boolean isNeeded = repair.rangeAt(fromOffset).unseen()
+                && view.remote().isServed()
+                && fromOffset >= view.remote().startOffset()
+                && fromOffset < view.remote().endOffset();
+        if (view.startOffset() > fromOffset) deletedOffset = Math.min(deletedOffset, view.startOffset());
+        if (!isNeeded
+                && state.replicas().size() > 1
+                && fromOffset == view.log().startOffset()
+                && deletedOffset > fromOffset) {
             return CompletableFuture.completedFuture(new Missing(deletedOffset, Reason.DELETED));
         }
         return download(true);

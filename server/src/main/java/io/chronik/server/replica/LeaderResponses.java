@@ -20,7 +20,7 @@ final class LeaderResponses {
         Errors error = Errors.forCode(data.errorCode());
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
             return new FetchResult.OutOfRange(
-                    id, data.logStartOffset(), data.lastStableOffset(), ProducerStateField.in(data));
+                    id, LogStartField.in(data), data.lastStableOffset(), ProducerStateField.in(data));
         }
         if (error != Errors.NONE) return new FetchResult.Failed(id, error);
         if (FetchResponse.isDivergingEpoch(data)) {
@@ -30,7 +30,7 @@ final class LeaderResponses {
         MemoryRecords records = data.records() instanceof MemoryRecords some ? some : MemoryRecords.EMPTY;
         if (isOfLaterEpoch(records, point.leaderEpoch()))
             return new FetchResult.Failed(id, Errors.NOT_LEADER_OR_FOLLOWER);
-        return new FetchResult.Records(id, records, data.highWatermark(), data.logStartOffset());
+        return new FetchResult.Records(id, records, data.highWatermark(), LogStartField.in(data));
     }
 
     /// A leader that was deposed during a sendfile may have sent records that it wrote to the same file later, as a

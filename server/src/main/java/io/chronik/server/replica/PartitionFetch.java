@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.PartitionView;
@@ -82,25 +83,24 @@ final class PartitionFetch {
                 Optional.of(from(view)
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
-            case FollowerCheck.OutOfRange(long startOffset, long endOffset, var producers) ->
-                Optional.of(ProducerStateField.add(outOfRange(startOffset, endOffset), producers));
+            case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) ->
+                Optional.of(LogStartField.add(ProducerStateField.add(outOfRange(endOffset), producers), start));
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };
     }
 
     /// A response without records.
     PartitionData from(PartitionView view) {
-        return new PartitionData()
+        return LogStartField.add(new PartitionData(), view.localStart())
                 .setPartitionIndex(watched.key().partition())
                 .setHighWatermark(view.highWatermark())
                 .setLastStableOffset(view.lastStableOffset())
-                .setLogStartOffset(view.log().startOffset())
                 .setRecords(MemoryRecords.EMPTY);
     }
 
     /// Between nodes, the last stable offset of this error carries the leader's log end offset.
-    private PartitionData outOfRange(long startOffset, long endOffset) {
-        return failed(Errors.OFFSET_OUT_OF_RANGE).setLogStartOffset(startOffset).setLastStableOffset(endOffset);
+    private PartitionData outOfRange(long endOffset) {
+        return failed(Errors.OFFSET_OUT_OF_RANGE).setLastStableOffset(endOffset);
     }
 
     PartitionData failed(Errors error) {

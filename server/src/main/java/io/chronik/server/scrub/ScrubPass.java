@@ -9,6 +9,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.partitions.PartitionRegistry;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -28,9 +29,7 @@ final class ScrubPass {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
     private static final int MAX_DISPUTES = 100;
-    private static final int MAX_ATTEMPTS = 10;
-    /// How many steps to wait for a replica that is being opened again.
-    private static final int MAX_WAITS = 20;
+    private static final int MAX_ATTEMPTS = 20;
 
     private final int nodeId;
     private final PartitionRegistry registry;
@@ -45,7 +44,6 @@ final class ScrubPass {
     private long endOffset = Long.MAX_VALUE;
 
     private int failures;
-    private int waits;
 
     ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ScrubState from) {
         this.nodeId = nodeId;
@@ -67,7 +65,7 @@ final class ScrubPass {
 
     /// Whether the last step must be repeated after a pause.
     boolean isRetrying() {
-        return failures > 0 || waits > 0;
+        return failures > 0;
     }
 
     ScrubState position(ScrubState state) {
@@ -80,9 +78,8 @@ final class ScrubPass {
         long bytes = 0;
         try {
             Partition partition = registry.find(id).orElse(null);
-            if (partition == null && registry.offlineCount() > 0 && ++waits < MAX_WAITS) return 0;
-            if (waits == MAX_WAITS) unreadable.add(id);
-            waits = 0;
+            if (partition == null && registry.isOffline(id))
+                throw LogFailure.of(id.toString(), new IOException("the replica is offline"));
             if (partition == null) endOffset = 0;
             else bytes = verify(id, partition.view());
             failures = 0;

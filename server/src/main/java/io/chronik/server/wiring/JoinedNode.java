@@ -58,7 +58,7 @@ public record JoinedNode(
                 resources.config().nodeId(),
                 resources.clock(),
                 resources.peers().network(),
-                node -> quorum.log().voterAddress(node).isPresent(),
+                () -> quorum.log().position().voters(),
                 resources.lanes().lane("clocks", resources.peers().clock()));
         metadata.addListener(exchange);
         resources.node().context().health().add(exchange.report()::findings);

@@ -18,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -123,6 +125,7 @@ class ClusterClockTest {
     @Test
     void aSingleNodeDoubtsAForwardJump() {
         nodeCount = 1;
+        voterCount = 1;
         Machine machine = new Machine(1, 0);
         time.settle();
 
@@ -145,7 +148,12 @@ class ClusterClockTest {
         Machine(int id, long aheadAtBootMs) {
             aheadMs = aheadAtBootMs;
             clock = new ClusterClock(() -> trueMs() + aheadMs, () -> time.nowMs() + id * MONTH_MS);
-            exchange = new ClockExchange(id, clock, this, node -> node <= voterCount, time.lane());
+            exchange = new ClockExchange(
+                    id,
+                    clock,
+                    this,
+                    () -> IntStream.rangeClosed(1, voterCount).boxed().collect(Collectors.toSet()),
+                    time.lane());
             listening.put(id, () -> ClockExchange.response(clock));
             ClusterImage image = ClusterImage.EMPTY;
             for (int node = 1; node <= nodeCount; node++)

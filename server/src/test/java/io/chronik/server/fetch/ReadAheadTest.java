@@ -6,6 +6,7 @@ import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogSlice;
 import io.chronik.replication.Assignment;
@@ -57,7 +58,9 @@ class ReadAheadTest {
                 true,
                 log.view(),
                 RemotePart.NONE,
-                false);
+                false,
+                LogStart.confirmed(0),
+                0);
     }
 
     /// Sends the offsets 0 and 1, and returns the read-ahead of offset 2.

@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.server.controller.ControllerChannel;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -58,8 +59,8 @@ class LostReplicaReportTest {
         }
     };
 
-    private static List<TopicIdPartition> replicas(Uuid topic, int partition) {
-        return List.of(new TopicIdPartition(topic, partition, "orders"));
+    private static Map<TopicIdPartition, Integer> replicas(Uuid topic, int partition) {
+        return Map.of(new TopicIdPartition(topic, partition, "orders"), 0);
     }
 
     @Test
@@ -73,6 +74,19 @@ class LostReplicaReportTest {
         assertThat(partitions.get(1).leader()).isEqualTo(2);
         assertThat(partitions.get(0).isr()).containsExactly(1, 2);
         assertThat(LostReplicas.LOST).isEqualTo(DirectoryId.LOST);
+    }
+
+    @Test
+    void aReplicaThatHasBecomeTheLastInSyncDecidesAgain() {
+        // Given
+        image = image.apply(new Command.UpdateIsr(TOPIC, 1, List.of(1), 0, 1));
+
+        // When
+        new LostReplicaReport(1, () -> 7, controller).lost(replicas(TOPIC, 1)).join();
+
+        // Then
+        assertThat(image.topic(TOPIC).orElseThrow().partitions().get(1).leader())
+                .isOne();
     }
 
     @Test

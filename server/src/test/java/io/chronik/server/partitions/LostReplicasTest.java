@@ -157,7 +157,7 @@ class LostReplicasTest {
 
     private CompletableFuture<Void> report() {
         return life.registry.reportLost(replicas -> {
-            reports.add(List.copyOf(replicas));
+            reports.add(List.copyOf(replicas.keySet()));
             return CompletableFuture.completedFuture(null);
         });
     }

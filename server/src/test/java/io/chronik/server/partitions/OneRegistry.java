@@ -6,6 +6,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
@@ -36,8 +37,12 @@ abstract class OneRegistry implements DiskSyncer.Listener, TopicSettingsSource {
     volatile Executor workers = lanes.workers();
 
     OneRegistry(Path dataDir) {
+        this(dataDir, new FileDisk());
+    }
+
+    OneRegistry(Path dataDir, Disk disk) {
         directory = dataDir.resolve("partitions").resolve(ORDERS.topicId() + "-0");
-        store = FileLogStore.open(new FileDisk(), dataDir, LogStoreOptions.defaults(), this);
+        store = FileLogStore.open(disk, dataDir, LogStoreOptions.defaults(), this);
         registry = new PartitionRegistry(
                 SELF,
                 store,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -164,7 +165,8 @@ class ReplicatedReadsTest {
         long fetchId = node.points.getLast().fetchId();
         partition
                 .lane()
-                .execute(() -> partition.onFetched(new FetchResult.Records(fetchId, records, highWatermark, 0)));
+                .execute(() -> partition.onFetched(
+                        new FetchResult.Records(fetchId, records, highWatermark, LogStart.confirmed(0))));
         node.syncer.runRound();
     }
 

@@ -7,7 +7,6 @@ import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /// From [#FIRST_SEED] on, one machine of the cluster has some [MachineFault]s, in addition to the seed's usual
 /// faults. `-Dsim.faults=a,b` gives every such seed exactly the named ones.
@@ -37,6 +36,7 @@ public final class BadMachine {
         // Disk contents
         add(LostTail.NAME, LostTail::new);
         FileDamage.addTo(this);
+        if (cluster.faults().journal()) add(JournalDamage.NAME, JournalDamage::new);
 
         if (!faults.isEmpty()) losingNode = node().id();
         add(CompactedTopic.NAME, CompactedTopic::new);
@@ -85,16 +85,21 @@ public final class BadMachine {
                 && !state.moving();
     }
 
-    public boolean damagesFiles() {
-        return Stream.of(FileDamage.Kind.values()).anyMatch(kind -> has(kind.faultName()));
-    }
-
     public SimulatedNode node() {
         return new SeededRandom(seed, "bad machine").pick(cluster.nodes());
     }
 
     Cluster cluster() {
         return cluster;
+    }
+
+    /// Of this machine, or of all. This one tends to return first.
+    void cutPower(SeededRandom chance) {
+        for (SimulatedNode node : chance.percent(60) ? cluster.nodes() : List.of(node())) {
+            if (!node.isUp()) continue;
+            node.powerCut();
+            cluster.time().afterMs(chance.between(1, node.id() == node().id() ? 30 : 250), node::start);
+        }
     }
 
     /// Runs `fault` every `periodMs` on average, until the faults stop.

@@ -2,7 +2,6 @@ package io.chronik.simulator.machine;
 
 import io.chronik.log.SimulatedDisk;
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,11 +20,7 @@ record LostTail(BadMachine machine, SeededRandom chance) implements MachineFault
     private void cutPower() {
         if (!machine.node().isUp()) return;
         Cluster cluster = machine.cluster();
-        for (SimulatedNode node : chance.percent(60) ? cluster.nodes() : List.of(machine.node())) {
-            if (!node.isUp()) continue;
-            node.powerCut();
-            cluster.time().afterMs(chance.between(1, node.id() == machine.node().id() ? 30 : 250), node::start);
-        }
+        machine.cutPower(chance);
         for (int index = 0; index < cluster.topics().count(); index++) {
             if (machine.hasSecondCopy(index))
                 loseTail(machine.node().disk(), machine.node().directory(index));

@@ -1,5 +1,7 @@
 package io.chronik.simulator.mutants;
 
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
 import com.squareup.wire.schema.Location;
 import io.chronik.simulator.BalancingSimulation;
 import io.chronik.simulator.LinkSimulation;
@@ -12,9 +14,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +30,10 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /// The simulation with one [Mutant] applied. The changed source is compiled in memory, and all of Chronik's classes
 /// are reloaded with it, so production code needs no switch for mutants.
@@ -83,17 +91,28 @@ final class MutantCode extends ClassLoader {
         return run("io.chronik.log.CrashSimulation", seed);
     }
 
-    /// Whether a unit test without parameters fails, for a case that few seeds reach.
-    boolean fails(String testClass, String method) throws ReflectiveOperationException {
-        var constructor = loadClass(testClass).getDeclaredConstructor();
-        Method test = loadClass(testClass).getDeclaredMethod(method);
-        constructor.setAccessible(true);
+    /// Whether a unit test fails, for a case that few seeds reach. `method` may end with the name of an enum constant,
+    /// after a space, which is its argument.
+    boolean fails(String testClass, String method, Path directory) throws ReflectiveOperationException {
+        Class<?> type = loadClass(testClass);
+        String[] words = method.split(" ", -1);
+        Method test = ReflectionSupport.findMethods(type, each -> each.getName().equals(words[0]), TOP_DOWN)
+                .getFirst();
+        Object[] arguments = words.length == 1
+                ? new Object[0]
+                : new Object[] {test.getParameterTypes()[0].getField(words[1]).get(null)};
+        Object instance = ReflectionSupport.newInstance(type);
+        for (Field field : AnnotationSupport.findAnnotatedFields(type, TempDir.class))
+            ReflectionSupport.makeAccessible(field).set(instance, directory);
+        for (Method setUp : AnnotationSupport.findAnnotatedMethods(type, BeforeEach.class, TOP_DOWN))
+            ReflectionSupport.invokeMethod(setUp, instance);
         test.setAccessible(true);
         try {
-            var _ = test.invoke(constructor.newInstance());
+            var _ = test.invoke(instance, arguments);
             return false;
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof LinkageError broken) throw broken;
+
             return true;
         }
     }

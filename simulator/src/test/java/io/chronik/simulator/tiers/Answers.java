@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -189,9 +188,9 @@ final class Answers {
     void epochAtStart() {
         long offset = view.startOffset();
         if (offset >= view.highWatermark() || !hasEpoch(offset)) return;
-        OptionalInt found = log.epochAt(offset);
+        int found = view.epochAt(offset);
         check(
-                found.equals(OptionalInt.of(twin.epochAt(offset))),
+                found == twin.epochAt(offset) || (found == -1 && view.log().damaged()),
                 "S2: offset %d is of epoch %d, and %s says %s",
                 offset,
                 twin.epochAt(offset),

@@ -29,6 +29,8 @@ final class ForcedElection {
         cluster.time().afterMs(chance.between(300, 1_100), () -> {
             PartitionImage state = cluster.topics().partition(cluster.image(), PARTITION);
             int victim = chance.pick(state.replicas());
+            // That election would make a damaged copy the only one.
+            if (cluster.badMachine().mayLoseData(victim)) return;
             forEachLink(victim, cluster.network()::cut);
             cluster.time().afterMs(chance.between(200, 600), () -> {
                 forEachLink(victim, cluster.network()::heal);

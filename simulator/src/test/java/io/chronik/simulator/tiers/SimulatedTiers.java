@@ -95,9 +95,7 @@ public final class SimulatedTiers {
     public void start() {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
-        // An unclean election of the bad machine would make its copy the only one.
-        if (chance.percent(UNCLEAN_PERCENT) && !cluster.badMachine().damagesFiles())
-            new ForcedElection(cluster, chance).start();
+        if (chance.percent(UNCLEAN_PERCENT)) new ForcedElection(cluster, chance).start();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);

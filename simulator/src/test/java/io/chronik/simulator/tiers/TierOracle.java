@@ -174,7 +174,7 @@ final class TierOracle implements SimulatedBucket.Listener {
                 "S6: %s does not match its segments, %s",
                 log,
                 copy.segments());
-        checkTransactions(partition, log);
+        checkTransactions(partition, log, log.endOffset() > previous.log().endOffset());
         if (log.mode() == RemoteLog.Mode.BACKUP) situations.add(Situation.BACKUP_COPY);
     }
 
@@ -191,7 +191,7 @@ final class TierOracle implements SimulatedBucket.Listener {
     }
 
     /// A restore aborts the transactions in `open`, so the list must be exact where the records are still needed.
-    private void checkTransactions(OfPartition partition, RemoteLog log) {
+    private void checkTransactions(OfPartition partition, RemoteLog log, boolean hasGrown) {
         List<Twin.Transaction> open = partition.model.twin().openAt(log.endOffset());
         for (RemoteLog.OpenTransaction listed : log.open()) {
             check(
@@ -201,7 +201,8 @@ final class TierOracle implements SimulatedBucket.Listener {
         }
         for (Twin.Transaction each : open) {
             if (each.firstOffset < releasedEndOffset(partition)) continue;
-            check(each.markerOffset != Twin.OPEN, "S6: %s ends above the last stable offset", log);
+            // An unclean election can take the marker away later.
+            check(!hasGrown || each.markerOffset != Twin.OPEN, "S6: %s ends above the last stable offset", log);
             check(
                     log.open().stream()
                             .anyMatch(listed ->

@@ -4,6 +4,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
@@ -12,12 +14,15 @@ import org.apache.kafka.common.message.AssignReplicasToDirsResponseData.Director
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData.PartitionData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData.TopicData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// AssignReplicasToDirs, which Chronik supports only to report replicas as [#LOST]. A lost replica leaves the ISR
 /// even if it is the last member, because a partition without a leader is better than a leader without the data.
 public final class LostReplicas {
     /// What Kafka calls DirectoryId.LOST.
     public static final Uuid LOST = new Uuid(0L, 2L);
+
+    private static final int PARTITION_EPOCH_TAG = 30_125;
 
     private final int node;
     private final ClusterImage image;
@@ -37,9 +42,8 @@ public final class LostReplicas {
             for (var topic : directory.topics()) {
                 TopicData ofTopic = new TopicData().setTopicId(topic.topicId());
                 for (var partition : topic.partitions()) {
-                    Errors error = directory.id().equals(LOST)
-                            ? lose(topic.topicId(), partition.partitionIndex())
-                            : Errors.INVALID_REQUEST;
+                    Errors error =
+                            directory.id().equals(LOST) ? lose(topic.topicId(), partition) : Errors.INVALID_REQUEST;
                     ofTopic.partitions()
                             .add(new PartitionData()
                                     .setPartitionIndex(partition.partitionIndex())
@@ -52,12 +56,34 @@ public final class LostReplicas {
         return new Decision<>(batches.commands(), response);
     }
 
-    private Errors lose(Uuid topicId, int index) {
+    /// A node's report of one replica, which it has decided on in `partitionEpoch`.
+    public static AssignReplicasToDirsRequestData.PartitionData entry(int index, int partitionEpoch) {
+        var entry = new AssignReplicasToDirsRequestData.PartitionData().setPartitionIndex(index);
+        entry.unknownTaggedFields().add(field(partitionEpoch));
+        return entry;
+    }
+
+    private static RawTaggedField field(int partitionEpoch) {
+        return new RawTaggedField(
+                PARTITION_EPOCH_TAG,
+                ByteBuffer.allocate(Integer.BYTES).putInt(partitionEpoch).array());
+    }
+
+    private static boolean isOutdated(AssignReplicasToDirsRequestData.PartitionData entry, PartitionImage state) {
+        return entry.unknownTaggedFields().stream()
+                .anyMatch(sent -> sent.tag() == PARTITION_EPOCH_TAG && !sent.equals(field(state.partitionEpoch())));
+    }
+
+    private Errors lose(Uuid topicId, AssignReplicasToDirsRequestData.PartitionData entry) {
+        int index = entry.partitionIndex();
         Optional<TopicImage> topic = image.topic(topicId);
         if (topic.isEmpty()) return Errors.UNKNOWN_TOPIC_ID;
         if (index < 0 || index >= topic.get().partitions().size()) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         PartitionImage before = topic.get().partitions().get(index);
         if (!before.replicas().contains(node)) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        // The node may have counted on another replica. If not, it reports again.
+        boolean isLast = before.candidates().equals(List.of(node));
+        if (isLast && isOutdated(entry, before)) return Errors.NONE;
         elections.onLostReplica(node, topic.get(), index, before).ifPresent(election -> batches.add(topicId, election));
         return Errors.NONE;
     }

@@ -200,10 +200,9 @@ public final class ListOffsetsHandler implements ApiHandler {
         }
     }
 
-    /// At the end of the log, the next record will have the current leader epoch.
     private static ListOffsetsPartitionResponse atOffset(
             ListOffsetsPartition requested, PartitionView view, long offset) {
-        return at(requested, offset, view.whole().epochAt(offset).orElse(view.leaderEpoch()));
+        return at(requested, offset, view.epochAt(offset));
     }
 
     /// KIP-1005.

@@ -41,8 +41,8 @@ public record RaftProgress(OffsetAndEpoch end, long voteRank) {
         }
     }
 
-    /// Overwrites the file in place. A lost write leaves a lower bound, so only a step back is fsynced.
-    public void write(Disk disk, Path path, NodeIdentity identity, RaftProgress before) {
+    /// Overwrites the file in place. Durable when it returns.
+    public void write(Disk disk, Path path, NodeIdentity identity) {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE_BYTES)
                 .putInt(0)
                 .putLong(end.offset())
@@ -50,7 +50,7 @@ public record RaftProgress(OffsetAndEpoch end, long voteRank) {
                 .putLong(voteRank);
         try (Disk.DiskFile file = disk.open(path, true)) {
             file.write(bytes.putInt(0, crc(bytes, identity)).flip(), 0);
-            if (end.compareTo(before.end) < 0 || voteRank < before.voteRank) file.sync();
+            file.sync();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + path, e);
         }

@@ -86,11 +86,11 @@ public final class RaftFiles implements QuorumStateStore {
     }
 
     private synchronized void onLogEnd(OffsetAndEpoch end) {
-        store(new RaftProgress(end, progress.voteRank()));
+        if (!end.equals(progress.end())) store(new RaftProgress(end, progress.voteRank()));
     }
 
     private void store(RaftProgress next) {
-        next.write(disk, directory.progress(), identity, progress);
+        next.write(disk, directory.progress(), identity);
         progress = next;
     }
 

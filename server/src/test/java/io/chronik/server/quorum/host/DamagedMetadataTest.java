@@ -3,6 +3,7 @@ package io.chronik.server.quorum.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.log.disk.FileDisk;
 import io.chronik.server.files.FileHarm;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.RaftSettings;
@@ -103,6 +104,8 @@ class DamagedMetadataTest {
                 for (Member member : cluster.members()) {
                     member.host.files().verify();
                     await().atMost(SOON).until(() -> !member.host.files().isDamaged());
+                    assertThat(new QuorumStateFile(new FileDisk(), member.directory.quorumState()).rank())
+                            .isPositive();
                 }
             }
 

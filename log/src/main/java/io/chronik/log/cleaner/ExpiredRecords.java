@@ -1,0 +1,43 @@
+package io.chronik.log.cleaner;
+
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.SegmentInfo;
+
+/// How far retention could delete a log if a segment ended at every batch. Replicas roll their segments at
+/// different offsets, so this is what another replica's deletion is checked against. Reads the log's indexes.
+///
+/// @param lags whether the partition has more records than `log`
+public record ExpiredRecords(LogView log, LogSettings settings, boolean lags, long nowMs) {
+    /// At most `limitOffset`.
+    public long endOffset(long limitOffset) {
+        if (!settings.retention().enabled()) return Math.min(log.startOffset(), limitOffset);
+        long offset = bySize(limitOffset);
+        if (offset == limitOffset || settings.retention().ms() < 0) return offset;
+        return log.from(offset)
+                .firstAtOrAfter(Math.max(0, nowMs - settings.retention().ms()), limitOffset)
+                .map(LogView.TimestampAndOffset::offset)
+                .orElse(limitOffset);
+    }
+
+    private long bySize(long limitOffset) {
+        long low = Math.min(log.startOffset(), limitOffset);
+        if (settings.retention().bytes() < 0) return low;
+        boolean knowsSize = !lags && !settings.compaction().enabled();
+        if (!knowsSize || keepsEnough(limitOffset)) return limitOffset;
+        if (!keepsEnough(low)) return low;
+        for (long high = limitOffset; high - low > 1; ) {
+            long middle = (low + high) >>> 1;
+            if (keepsEnough(middle)) low = middle;
+            else high = middle;
+        }
+        return low;
+    }
+
+    private boolean keepsEnough(long offset) {
+        return log.segmentsFrom(offset).stream()
+                        .mapToLong(SegmentInfo::sizeBytes)
+                        .sum()
+                >= settings.retention().bytes();
+    }
+}

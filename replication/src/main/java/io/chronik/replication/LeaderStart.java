@@ -1,0 +1,89 @@
+package io.chronik.replication;
+
+import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.segment.LogDamaged;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A follower's check of its leader's log start offset (ADR 0125). What only the leader's retention has deleted is
+/// deleted here if it is in the object store, or if this node's clock and settings agree. Used on the lane.
+final class LeaderStart {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderStart.class);
+    private static final int CHECKS_UNTIL_DISPUTE = 100;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final ReplicaState replica;
+    private final long patienceMs;
+    private LogStart reported = LogStart.confirmed(0);
+    private long doubtedMs = NEVER;
+    private long nextCheckMs = Long.MIN_VALUE;
+    private boolean isDisputed;
+
+    /// Clocks and metadata differ a little between nodes, so only a doubt of `patienceMs` is a dispute.
+    LeaderStart(ReplicaState replica, long patienceMs) {
+        this.replica = replica;
+        this.patienceMs = patienceMs;
+    }
+
+    void onReported(LogStart start) {
+        reported = start;
+    }
+
+    /// The leader's start offset if this replica keeps records below it, and otherwise 0.
+    long disputedOffset() {
+        return isDisputed ? reported.offset() : 0;
+    }
+
+    /// Takes over as much as is justified, but nothing above the high watermark, which must stay within the log.
+    void adopt(boolean lags) {
+        long wanted = Math.min(reported.offset(), replica.deletableEndOffset());
+        boolean deletes = wanted > replica.log.start().offset();
+        long offset = permits(wanted, lags) && deletes ? wanted : Math.min(wanted, reported.confirmedOffset());
+        if (offset <= replica.log.start().confirmedOffset()) return;
+        try {
+            replica.log.advanceStartOffset(offset);
+            replica.publish();
+        } catch (LogFailure failure) {
+            LOG.atWarn()
+                    .addKeyValue("partition", replica.id)
+                    .setCause(failure)
+                    .log("a follower could not advance its log start offset; retrying");
+        }
+    }
+
+    /// Whether the local records below `offset` may be deleted. `lags` if the leader is known to have more.
+    boolean permits(long offset, boolean lags) {
+        long nowMs = replica.lane.nowMs();
+        long fromOffset = Math.max(replica.log.start().offset(), reported.confirmedOffset());
+        if (replica.remote().isServed())
+            fromOffset = Math.max(fromOffset, replica.remote().endOffset());
+        if (offset <= fromOffset || (nowMs >= nextCheckMs && haveExpired(fromOffset, offset, lags))) {
+            doubtedMs = NEVER;
+            isDisputed = false;
+            return true;
+        }
+        if (nowMs >= nextCheckMs) onDoubt(nowMs);
+        return false;
+    }
+
+    private boolean haveExpired(long fromOffset, long toOffset, boolean lags) {
+        try {
+            return replica.log.expiredEndOffset(fromOffset, toOffset, lags, replica.wallClock.nowMs()) == toOffset;
+        } catch (LogFailure | LogDamaged checkedAgain) {
+            return false;
+        }
+    }
+
+    private void onDoubt(long nowMs) {
+        nextCheckMs = nowMs + patienceMs / CHECKS_UNTIL_DISPUTE;
+        doubtedMs = Math.min(doubtedMs, nowMs);
+        if (isDisputed || nowMs - doubtedMs < patienceMs) return;
+        isDisputed = true;
+        LOG.atError()
+                .addKeyValue("partition", replica.id)
+                .addKeyValue("leader", replica.assignment().leader())
+                .addKeyValue("leaderStartOffset", reported.offset())
+                .log("the leader has deleted records that have not expired on this node; they are kept here");
+    }
+}

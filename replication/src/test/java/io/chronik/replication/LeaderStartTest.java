@@ -1,0 +1,142 @@
+package io.chronik.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.log.Batches;
+import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.producer.ProducerSnapshot;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The log has one record at each of the times 100, 200, 300 and 400, and it is now 1,000.
+class LeaderStartTest extends OneReplica {
+    private static final int BATCH_BYTES = Batches.of(0, "v").sizeInBytes();
+
+    @Test
+    void recordsThatHaveNotExpiredHereAreKeptAndReported() {
+        follow(800, -1);
+
+        hear(new LogStart(2, 0));
+        assertThat(partition.view().disputedStartOffset()).isZero();
+        lane.advance(MAX_LAG_MS);
+        hear(new LogStart(2, 0));
+
+        assertThat(partition.view().startOffset()).isZero();
+        assertThat(partition.view().disputedStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aConfirmationEndsTheDispute() {
+        recordsThatHaveNotExpiredHereAreKeptAndReported();
+
+        hear(LogStart.confirmed(2));
+
+        assertThat(partition.view().startOffset()).isEqualTo(2);
+        assertThat(partition.view().disputedStartOffset()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"799, -1, 2", "800, -1, 0", "-1, 2, 2", "-1, 3, 0", "-1, 9, 0", "799, 3, 2", "-1, -1, 0"})
+    void theOwnRetentionIsAppliedToBatchesAndNotToSegments(long retentionMs, int batches, long expected) {
+        follow(retentionMs, Math.max(-1, batches * BATCH_BYTES));
+
+        hear(new LogStart(2, 0));
+
+        assertThat(partition.view().localStart()).isEqualTo(LogStart.confirmed(expected));
+    }
+
+    @Test
+    void aLeaderThatHasDeletedEverythingEmptiesNoFollower() {
+        follow(-1, -1);
+
+        outOfRange(4);
+
+        assertThat(partition.view().startOffset()).isZero();
+        assertThat(peers.lastPoint().fetchOffset()).isEqualTo(4);
+        assertThat(peers.lastPoint().lastFetchedEpoch()).isEqualTo(-1);
+    }
+
+    @Test
+    void aFollowerBehindADisputedStartHasItsFilesSetAside() {
+        follow(-1, -1);
+
+        outOfRange(9);
+        assertThat(partition.needsQuarantine()).isFalse();
+        lane.advance(MAX_LAG_MS);
+        outOfRange(9);
+
+        assertThat(partition.needsQuarantine()).isTrue();
+        assertThat(partition.view().startOffset()).isZero();
+    }
+
+    @Test
+    void anEmptyReplicaConfirmsNothing() {
+        partition.assign(led(OTHER, 1, 1, OTHER));
+
+        outOfRange(9);
+        hear(new LogStart(9, 0));
+
+        assertThat(partition.view().localStart()).isEqualTo(new LogStart(9, 0));
+    }
+
+    @Test
+    void theLeadersRetentionIsConfirmedOnlyByAFollowerThatHadTheRecords() {
+        lead(1, -1);
+        partition.assign(led(SELF, 1, 2, SELF, OTHER));
+        partition.deleteOldSegments();
+
+        fetch(1, 4);
+        assertThat(partition.view().localStart()).isEqualTo(new LogStart(4, 0));
+        fetch(2, 0);
+        fetch(2, 3);
+
+        assertThat(partition.view().localStart()).isEqualTo(new LogStart(4, 3));
+    }
+
+    @Test
+    void deleteRecordsConfirmsWhatRetentionHasDeleted() {
+        lead(1, -1);
+        partition.deleteOldSegments();
+
+        var _ = partition.deleteRecordsBefore(2);
+
+        assertThat(partition.view().localStart()).isEqualTo(new LogStart(4, 2));
+    }
+
+    private void lead(long retentionMs, long retentionBytes) {
+        partition.configure(
+                LogSettings.defaults().withRetention(new RetentionSettings(true, retentionMs, retentionBytes)), 1);
+        partition.assign(led(SELF, 1, 1, SELF));
+        for (long timeMs = 100; timeMs <= 400; timeMs += 100)
+            partition.append(Batches.of(timeMs, "v"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+    }
+
+    private void follow(long retentionMs, long retentionBytes) {
+        lead(retentionMs, retentionBytes);
+        partition.assign(led(OTHER, 2, 2, SELF, OTHER));
+    }
+
+    private void hear(LogStart start) {
+        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), MemoryRecords.EMPTY, 4, start));
+    }
+
+    private void outOfRange(long offset) {
+        partition.onFetched(new FetchResult.OutOfRange(
+                peers.lastPoint().fetchId(),
+                new LogStart(offset, 0),
+                offset,
+                Optional.of(new ProducerSnapshot(offset, List.of()))));
+    }
+
+    private void fetch(long nodeEpoch, long startOffset) {
+        assertThat(partition.onFollowerFetch(new FollowerPosition(OTHER, nodeEpoch, 1, 4, -1, startOffset)))
+                .isInstanceOf(FollowerCheck.Serve.class);
+    }
+}

@@ -1,0 +1,255 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Deliberate bugs that few seeds or none would reach, each with the unit test that must detect it.
+@Tag("mutants")
+@Execution(ExecutionMode.CONCURRENT)
+class AimedMutantsTest {
+    private static final String REPAIR = "log.repair.SegmentRepairTest";
+    private static final String START = "replication.LeaderStartTest";
+    private static final String ELECTION = "metadata.controller.partitions.LogComparisonTest";
+    private static final String METADATA = "server.quorum.host.DamagedMetadataTest";
+
+    static List<Arguments> repairs() {
+        return List.of(
+                aimed(
+                        mutant("unseen batches expire", "SegmentedLog", "belowUnseen(removable)", "removable"),
+                        REPAIR,
+                        "retentionWaitsForTheRepairOfBatchesWhoseAgeIsUnknown"),
+                aimed(
+                        mutant(
+                                "a gap among deleted segments is a loss",
+                                "DamagedRanges",
+                                "forgottenEndOffset <= offset",
+                                "false"),
+                        REPAIR,
+                        "aDeletedSegmentThatComesBackErasesNoProducer"),
+                aimed(
+                        mutant(
+                                "a leader epoch is not verified",
+                                "BatchVerifier",
+                                "epoch < 0 || epoch == scanner.leaderEpoch()",
+                                "true"),
+                        REPAIR,
+                        "everyFlippedHeaderBitIsFoundByALaterReadEvenNextToAGap"),
+                aimed(
+                        mutant(
+                                "gaps are not indexed",
+                                "segment/Segment",
+                                "MAX_GAP_ENTRIES = 1 << 17",
+                                "MAX_GAP_ENTRIES = 0"),
+                        REPAIR,
+                        "everyFlippedHeaderBitIsFoundByALaterReadEvenNextToAGap"),
+                aimed(
+                        mutant(
+                                "the first file gives the log start",
+                                "LogRecovery",
+                                "known.start()",
+                                "LogStart.confirmed(bases.getFirst())"),
+                        REPAIR,
+                        "theLogStartNeverRisesBecauseAFileIsGone"),
+                aimed(
+                        mutant(
+                                "a compacted log goes on after lost writes",
+                                "SegmentRecovery",
+                                "&& isLostWrite)",
+                                "&& isLostWrite && !gapsAllowed)"),
+                        REPAIR,
+                        "aCompactedLogEndsAtWritesThatAPowerCutLost"),
+                aimed(
+                        mutant(
+                                "a closed log forgets its damage",
+                                "CheckpointWriter",
+                                "!image.checkpoint.damage().isEmpty()",
+                                "false"),
+                        REPAIR,
+                        "anIdleLogRemembersItsDamageWhenItIsOpenedAgain"),
+                aimed(
+                        mutant(
+                                "a gap in the journal is a torn tail",
+                                "JournalReplay",
+                                "missingCount(needed) > 0",
+                                "false"),
+                        REPAIR,
+                        "aGapInTheJournalIsDamageAndNoTornTail"),
+                aimed(
+                        mutant(
+                                "older leader epochs are believed",
+                                "LogCheckpoint",
+                                "epochs.lastEpoch() >= lastEpoch",
+                                "true"),
+                        REPAIR,
+                        "anOlderCopyOfAnyCheckpointChangesNothing"),
+                aimed(
+                        mutant(
+                                "a repair keeps the producer state",
+                                "RepairDriver",
+                                "if (unseen.isEmpty()) return;",
+                                "if (true) return;"),
+                        REPAIR,
+                        "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
+                aimed(
+                        mutant("a repair keeps the leader epochs", "RepairDriver", "extent.onRepaired(done);", ""),
+                        REPAIR,
+                        "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
+                aimed(
+                        mutant(
+                                "an incomplete snapshot outlives the repair",
+                                "RepairDriver",
+                                "unseen.isPresent() || !done.left().isEmpty()",
+                                "false"),
+                        REPAIR,
+                        "aPowerCutAtAnyStepOfARepairLosesNothing"),
+                aimed(
+                        mutant(
+                                "a leader appends without its producers",
+                                "SegmentedLog",
+                                "if (unseen.isPresent())",
+                                "if (false)"),
+                        REPAIR,
+                        "aLeaderWaitsForBatchesThatItHasNeverSeenUnlessNoneHasThem"),
+                aimed(
+                        mutant(
+                                "a repair mixes two compactions",
+                                "RepairDriver",
+                                "!done.mayMixCompactions(nowMs)",
+                                "true"),
+                        REPAIR,
+                        "aPeerThatHasDroppedATombstoneDoesNotBringItsKeyBack"),
+                aimed(
+                        mutant(
+                                "compaction steps over damage",
+                                "SegmentCompaction",
+                                "throw files.damage().failure(hole);",
+                                "files.damage().onRewritten(source.baseOffset(), List.of());"),
+                        REPAIR,
+                        "compactionStopsAtDamageAndReportsIt"),
+                aimed(
+                        mutant(
+                                "the producers at the start are not healed",
+                                "StartSnapshot",
+                                "stored.offset() >= offset).isPresent()",
+                                "false).isEmpty()"),
+                        REPAIR,
+                        "aScrubRewritesEveryOtherFile"),
+                aimed(
+                        mutant("a skipped abort is committed", "SkippedRange", "? !mayBeNext", "? true"),
+                        REPAIR,
+                        "aSkippedAbortIsNotCommittedWithTheNextTransactionOfItsEpoch"));
+    }
+
+    static List<Arguments> logStarts() {
+        return List.of(
+                aimed(
+                        mutant(
+                                "a follower deletes on its leader's word",
+                                "LeaderStart",
+                                "permits(wanted, lags) && deletes",
+                                "deletes"),
+                        START,
+                        "recordsThatHaveNotExpiredHereAreKeptAndReported"),
+                aimed(
+                        mutant(
+                                "a follower restarts on its leader's word",
+                                "Following",
+                                "leaderStart.permits(ownEnd,",
+                                "leaderStart.permits(0,"),
+                        START,
+                        "aLeaderThatHasDeletedEverythingEmptiesNoFollower"),
+                aimed(
+                        mutant("a new replica vouches for its start", "LeaderStart", " && deletes", ""),
+                        START,
+                        "anEmptyReplicaConfirmsNothing"),
+                aimed(
+                        mutant(
+                                "retention confirms itself",
+                                "SegmentedLog",
+                                "new LogStart(removed.getLast().nextOffset(), 0)",
+                                "LogStart.confirmed(removed.getLast().nextOffset())"),
+                        START,
+                        "theLeadersRetentionIsConfirmedOnlyByAFollowerThatHadTheRecords"),
+                aimed(
+                        mutant("a restart confirms the start", "OffsetCheckpoints", "lines.get(1)", "lines.getLast()"),
+                        REPAIR,
+                        "aRestartConfirmsNoDeletionButThoseOfAnOlderRelease"));
+    }
+
+    static List<Arguments> elections() {
+        return List.of(
+                aimed(
+                        mutant("the last replica resigns by an old ISR", "LostReplicas", "isLast && ", "false && "),
+                        "server.partitions.LostReplicaReportTest",
+                        "aReplicaThatHasBecomeTheLastInSyncDecidesAgain"),
+                aimed(
+                        mutant("two logs without fsync are believed", "LogComparison", "lacksFsync(topic)", "false"),
+                        ELECTION,
+                        "withoutFsyncTheCandidateThatKeptItsPowerIsWaitedFor"),
+                aimed(
+                        mutant(
+                                "waiting makes an election unclean",
+                                "LogComparison",
+                                "hasWaited && uncleanAllowed.test(topic)",
+                                "hasWaited"),
+                        ELECTION,
+                        "withoutFsyncNoElectionIsUncleanUnlessTheTopicAllowsIt"),
+                aimed(
+                        mutant(
+                                "a leader commits without the eligible replicas",
+                                "ReplicaProgress",
+                                "|| hasElr ||",
+                                "||"),
+                        "replication.ReplicaProgressTest",
+                        "highWatermarkStandsStillWhileOthersAreEligible"));
+    }
+
+    static List<Arguments> metadata() {
+        return List.of(
+                aimed(
+                        mutant(
+                                "a voter starts with a shorter log",
+                                "MetadataCheck",
+                                "isShort || hasOtherEpoch",
+                                "hasOtherEpoch"),
+                        METADATA,
+                        "aVoterThatLostEntriesOrItsVoteWaitsForALeaderAndKeepsItsIdentity PUT_BACK_OLDER"),
+                aimed(
+                        mutant(
+                                "a voter starts with an older vote",
+                                "MetadataCheck",
+                                "voteRank >= progress.voteRank()",
+                                "true"),
+                        METADATA,
+                        "aVoterThatLostEntriesOrItsVoteWaitsForALeaderAndKeepsItsIdentity PUT_BACK_OLDER"),
+                aimed(
+                        mutant(
+                                "a running voter leaves its vote damaged",
+                                "RaftFiles",
+                                "file.writeElectionState(vote, version);",
+                                ""),
+                        METADATA,
+                        "aRunningMemberWritesItsFilesAgain CUT"));
+    }
+
+    private static Arguments aimed(Mutant mutant, String testClass, String method) {
+        return Arguments.of(mutant, "io.chronik." + testClass, method);
+    }
+
+    @ParameterizedTest
+    @MethodSource({"repairs", "logStarts", "elections", "metadata"})
+    void isFoundByItsTest(Mutant mutant, String testClass, String method, @TempDir Path directory)
+            throws ReflectiveOperationException {
+        assertThat(MutantCode.of(mutant).fails(testClass, method, directory)).isTrue();
+    }
+}
