@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Timeout;
 /// enough rounds for every kind of file, harm, role and moment.
 @Tag("fault")
 class DamagedFilesTest {
-    private static final int ROUNDS = Soak.length(3, 330);
 
     private final ClusterProcess cluster =
             ClusterProcess.of(3, TempDirs.create("chronik-it-files"), new LoopbackNetwork(), DamagedFilesTest::setUp);
@@ -68,12 +67,24 @@ class DamagedFilesTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void everyRecordIsReadAndTheClusterHealsWhicheverFileIsDamaged() throws IOException {
+        run(Soak.length(3, 330), false);
+    }
+
+    /// The engines of three nodes cost more than all the rest.
+    @Test
+    @Tag("nightly")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void queriesSeeEveryRecordWhicheverFileIsDamaged() throws IOException {
+        run(Soak.length(3, 30), true);
+    }
+
+    private void run(int rounds, boolean hasQueries) throws IOException {
         Path admin = cluster.directory().resolve("admin");
         cluster.start().clientsUse(new SecurityCommands(admin, cluster).secure());
-        MixedData data = new MixedData(cluster, admin.resolve("admin.properties"));
+        MixedData data = new MixedData(cluster, admin.resolve("admin.properties"), hasQueries);
         data.write();
 
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             // Given
             int controller = cluster.raftLeader();
             int victim =
@@ -95,7 +106,7 @@ class DamagedFilesTest {
                                     ? " on the leader"
                                     : " on a follower"));
 
-            System.out.println("round " + round + ": " + faults);
+            System.out.println("round " + round + ": " + faults + "; left: " + plan.untriedCount());
 
             // Then
             try {

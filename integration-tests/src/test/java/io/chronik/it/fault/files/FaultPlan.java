@@ -35,6 +35,10 @@ final class FaultPlan {
             return List.of(kind.name(), harm, situation);
         }
 
+        List<Object> inRole() {
+            return List.of(kind.name(), harm, situation.endsWith("leader"));
+        }
+
         List<Object> harmOfKind() {
             return List.of(kind.name(), harm);
         }
@@ -63,21 +67,29 @@ final class FaultPlan {
         }
         List<String> done = new ArrayList<>();
         for (List<Fault> group : groups.values()) {
+            group.forEach(possible -> tries.putIfAbsent(possible.inRole(), 0));
             Fault fault = Collections.min(group, leastTried());
             try {
                 fault.harm.applyTo(fault.file, older.getOrDefault(fault.file, new byte[0]));
             } catch (NoSuchFileException deleted) {
                 continue;
             }
-            for (Object key : List.of(fault.exactCase(), fault.harmOfKind(), fault.kind.name(), fault.harm))
+            for (Object key :
+                    List.of(fault.inRole(), fault.exactCase(), fault.harmOfKind(), fault.kind.name(), fault.harm))
                 tries.merge(key, 1, Integer::sum);
             done.add(fault.harm + " " + dataDir.relativize(fault.file) + " " + fault.situation);
         }
         return done;
     }
 
+    /// Of the combinations of kind, harm and role that have been possible.
+    long untriedCount() {
+        return tries.values().stream().filter(count -> count == 0).count();
+    }
+
     private Comparator<Fault> leastTried() {
-        return byTries(Fault::exactCase)
+        return byTries(Fault::inRole)
+                .thenComparing(byTries(Fault::exactCase))
                 .thenComparing(byTries(Fault::harmOfKind))
                 .thenComparing(byTries(fault -> fault.kind.name()))
                 .thenComparing(fault -> !VITAL.matcher(fault.kind.name()).matches())

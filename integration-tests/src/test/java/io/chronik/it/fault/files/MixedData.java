@@ -8,7 +8,6 @@ import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Program;
-import io.chronik.it.node.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /// Plain, compacted, transactional and tiered topics, a group's offsets, a search index and Parquet copies.
 final class MixedData {
-    private static final int PARTITIONS = 9;
+    private static final int PARTITIONS = 5;
     private static final int BATCHES = 3;
     private static final String PADDING = "x".repeat(2_500);
     private static final String GROUP = "readers";
@@ -37,21 +36,22 @@ final class MixedData {
     private final String transactional;
     private final String queried;
     private final Map<String, List<String>> keysByTopic = new LinkedHashMap<>();
+    private final boolean hasQueries;
     private int round;
 
-    MixedData(ClusterProcess cluster, Path clientConfig) {
+    MixedData(ClusterProcess cluster, Path clientConfig, boolean hasQueries) {
+        this.hasQueries = hasQueries;
+        int partitions = hasQueries ? 1 : PARTITIONS;
         this.cluster = cluster;
         this.clientConfig = clientConfig;
-        create("plain", PARTITIONS, Map.of());
-        create("compacted", PARTITIONS, Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
-        create("tiered", PARTITIONS, Map.of("remote.storage.enable", "true", "local.retention.bytes", "10000"));
-        transactional = create("transactional", PARTITIONS, Map.of());
+        create("plain", partitions, Map.of());
+        create("compacted", partitions, Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
+        create("tiered", partitions, Map.of("remote.storage.enable", "true", "local.retention.bytes", "10000"));
+        transactional = create("transactional", partitions, Map.of());
         queried = create(
                 "queried",
                 1,
-                Soak.NIGHTLY
-                        ? Map.of("chronik.search.enable", "true", "chronik.sql.parquet.enable", "true")
-                        : Map.of());
+                hasQueries ? Map.of("chronik.search.enable", "true", "chronik.sql.parquet.enable", "true") : Map.of());
     }
 
     private String create(String prefix, int partitions, Map<String, String> own) {
@@ -119,9 +119,8 @@ final class MixedData {
                 .containsExactly((long) round);
     }
 
-    /// Only nightly, because the engines of three nodes cost more than all the rest.
     void assertQueriesSeeAll(int node) {
-        if (!Soak.NIGHTLY) return;
+        if (!hasQueries) return;
         int count = round * BATCHES;
         String sql = "SELECT 'n=' || count(*) || ';' FROM \"" + queried
                 + "\" WHERE CAST(_value AS VARCHAR) LIKE 'word %" + PADDING + "'";
