@@ -19,7 +19,7 @@ class LeaderStartTest extends OneReplica {
     private static final int BATCH_BYTES = Batches.of(0, "v").sizeInBytes();
 
     @Test
-    void recordsThatHaveNotExpiredHereAreKeptAndReported() {
+    void unexpiredRecordsAreKeptAndReportedUntilTheirDeletionIsConfirmed() {
         follow(800, -1);
 
         hear(new LogStart(2, 0));
@@ -29,11 +29,6 @@ class LeaderStartTest extends OneReplica {
 
         assertThat(partition.view().startOffset()).isZero();
         assertThat(partition.view().disputedStartOffset()).isEqualTo(2);
-    }
-
-    @Test
-    void aConfirmationEndsTheDispute() {
-        recordsThatHaveNotExpiredHereAreKeptAndReported();
 
         hear(LogStart.confirmed(2));
 

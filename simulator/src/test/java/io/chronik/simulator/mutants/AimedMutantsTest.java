@@ -159,7 +159,7 @@ class AimedMutantsTest {
                                 "permits(wanted, lags) && deletes",
                                 "deletes"),
                         START,
-                        "recordsThatHaveNotExpiredHereAreKeptAndReported"),
+                        "unexpiredRecordsAreKeptAndReportedUntilTheirDeletionIsConfirmed"),
                 aimed(
                         mutant(
                                 "a follower restarts on its leader's word",
