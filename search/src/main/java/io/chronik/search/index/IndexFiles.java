@@ -7,16 +7,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexWriter;
-import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,16 +40,14 @@ final class IndexFiles {
                 Optional<Checkpoint> usable = inspect(directory, spec, model);
                 if (usable.isPresent()) return usable.get();
             }
-            for (String file : directory.listAll()) {
-                if (!file.equals(IndexWriter.WRITE_LOCK_NAME)) directory.deleteFile(file);
-            }
+            deleteExcept(directory, List.of());
             return Checkpoint.empty(spec, model);
         }
     }
 
     private static Optional<Checkpoint> inspect(Directory directory, IndexSpec spec, String model) throws IOException {
         String reason;
-        try (DirectoryReader reader = DirectoryReader.open(directory)) {
+        try (DirectoryReader reader = openVerified(directory)) {
             Optional<Checkpoint> found = Checkpoint.of(reader.getIndexCommit().getUserData());
             if (found.isEmpty()) {
                 reason = "it has the format of another release";
@@ -54,7 +56,6 @@ final class IndexFiles {
             } else if (!model.isEmpty() && !model.equals(found.get().model())) {
                 reason = "the embedding model has changed";
             } else {
-                for (LeafReaderContext leaf : reader.leaves()) leaf.reader().checkIntegrity();
                 return found;
             }
         } catch (CorruptIndexException
@@ -62,12 +63,33 @@ final class IndexFiles {
                 | IndexFormatTooNewException
                 | NoSuchFileException
                 | EOFException
+                // How a read error in a mapped file is reported.
+                | InternalError
                 | RuntimeException e) {
             LOG.warn("Rebuilding the search index of {}, because it is damaged: {}", spec.topic(), e.toString());
             return Optional.empty();
         }
         LOG.info("Rebuilding the search index of {}, because {}", spec.topic(), reason);
         return Optional.empty();
+    }
+
+    /// The checksums come first, because parsing a damaged file can fail in any way.
+    private static DirectoryReader openVerified(Directory directory) throws IOException {
+        Collection<String> committed = SegmentInfos.readLatestCommit(directory).files(true);
+        for (String file : committed) {
+            try (IndexInput input = directory.openInput(file, IOContext.READONCE)) {
+                CodecUtil.checksumEntireFile(input);
+            }
+        }
+        // A writer would read older commits too, and fail if one is damaged or lacks a file.
+        deleteExcept(directory, committed);
+        return DirectoryReader.open(directory);
+    }
+
+    private static void deleteExcept(Directory directory, Collection<String> kept) throws IOException {
+        for (String file : directory.listAll()) {
+            if (!kept.contains(file) && !file.equals(IndexWriter.WRITE_LOCK_NAME)) directory.deleteFile(file);
+        }
     }
 
     static List<Path> list(Path directory) {

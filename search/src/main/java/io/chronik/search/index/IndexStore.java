@@ -26,8 +26,6 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
-import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
 
@@ -42,13 +40,13 @@ final class IndexStore implements Closeable {
     /// A merge builds the graph of its vectors on the heap.
     private static final double GRAPH_BYTES_PER_VECTOR = 500;
 
-    private final Directory directory;
+    private final CheckedDirectory directory;
     private final IndexWriter writer;
     private final ReaderManager readers;
     private Checkpoint committed;
     private volatile boolean hasHiddenDeletes;
 
-    private IndexStore(Directory directory, IndexWriter writer, Checkpoint committed) throws IOException {
+    private IndexStore(CheckedDirectory directory, IndexWriter writer, Checkpoint committed) throws IOException {
         this.directory = directory;
         this.writer = writer;
         this.committed = committed;
@@ -57,7 +55,7 @@ final class IndexStore implements Closeable {
 
     /// Continues the index in `path` if it can, and else starts an empty one.
     static IndexStore open(Path path, IndexSpec spec, String model) throws IOException {
-        Directory directory = FSDirectory.open(path);
+        CheckedDirectory directory = new CheckedDirectory(path);
         IndexWriter writer = null;
         try {
             Checkpoint checkpoint = IndexFiles.recover(directory, spec, model);
@@ -99,6 +97,10 @@ final class IndexStore implements Closeable {
         double segmentMb = mergeBytes / GRAPH_BYTES_PER_VECTOR * (Float.BYTES * dimensions + 50) / 1e6;
         writer.getConfig()
                 .setMergePolicy(mergePolicy(committed.spec().isCompacted(), Math.min(LARGE_SEGMENT_MB, segmentMb)));
+    }
+
+    CheckedDirectory directory() {
+        return directory;
     }
 
     Checkpoint committed() {
@@ -146,6 +148,8 @@ final class IndexStore implements Closeable {
     /// Does nothing if nothing has changed. Returns whether it committed.
     boolean commit(Checkpoint checkpoint) throws IOException {
         if (checkpoint.equals(committed) && !writer.hasUncommittedChanges()) return false;
+        // Deletions were resolved by reading these files.
+        directory.requireAllUnchanged();
         writer.setLiveCommitData(checkpoint.commitData().entrySet());
         writer.commit();
         committed = checkpoint;

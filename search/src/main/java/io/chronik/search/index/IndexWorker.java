@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.lucene.index.CorruptIndexException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,11 +51,13 @@ final class IndexWorker implements Runnable {
     public void run() {
         try {
             while (!index.isStopped()) {
-                try (IndexStore store = IndexStore.open(index.path(), index.spec(), model)) {
-                    follow(store);
+                try (IndexStore store = IndexStore.open(index.path(), index.spec(), model);
+                        var scrub = new IndexScrub(store.directory(), clock.getAsLong())) {
+                    follow(store, scrub);
                 } catch (IOException | RuntimeException | Error e) {
                     if (Causes.isLinkage(e)) throw new IllegalStateException("indexing cannot run", e);
-                    opening.fail("The index cannot be written: " + e, clock.getAsLong());
+                    String what = e instanceof CorruptIndexException ? "is damaged" : "cannot be written";
+                    opening.fail("The index " + what + ": " + e, clock.getAsLong());
                     report(new Progress(0, Defects.NONE, opening.problem(clock.getAsLong())));
                     index.onClosed();
                     index.pause(opening.delayMs(), false);
@@ -67,7 +70,7 @@ final class IndexWorker implements Runnable {
         }
     }
 
-    private void follow(IndexStore store) throws IOException, InterruptedException {
+    private void follow(IndexStore store, IndexScrub scrub) throws IOException, InterruptedException {
         var documents = new DocumentWriter(store);
         var indexer = new TopicIndexer(store, documents);
         index.onOpened(store, documents);
@@ -75,6 +78,7 @@ final class IndexWorker implements Runnable {
         long pollMs = BUSY_POLL_MS;
         while (!index.isStopped()) {
             long startMs = clock.getAsLong();
+            scrub.advance(startMs);
             boolean isSearched = index.startRound();
             boolean hasRead = runRound(store, documents, indexer);
             if (index.isStopped()) break;

@@ -18,6 +18,7 @@ import org.apache.lucene.index.IndexReader;
 record LuceneView(
         IndexSpec spec,
         IndexReader reader,
+        CheckedDirectory directory,
         Mapping mapping,
         Analyzer analyzer,
         Optional<VectorField> vectors,
@@ -44,6 +45,11 @@ record LuceneView(
         } catch (EmbeddingFailed e) {
             throw new SearchRefused(502, "embedding_exception", "Cannot embed the query's text. " + e.getMessage());
         }
+    }
+
+    @Override
+    public void requireIntact() throws IOException {
+        directory.requireUnchanged(directory.searchedFiles());
     }
 
     @Override

@@ -65,6 +65,7 @@ final class TopicIndex {
             return new LuceneView(
                     spec,
                     reader,
+                    current.store().directory(),
                     documents.mapping(),
                     current.store().analyzer(),
                     documents.vectors(),

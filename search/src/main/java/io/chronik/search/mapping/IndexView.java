@@ -1,5 +1,6 @@
 package io.chronik.search.mapping;
 
+import java.io.IOException;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.lucene.analysis.Analyzer;
@@ -29,6 +30,9 @@ public interface IndexView extends AutoCloseable {
 
     /// Whether the index has reached the end of the log since it was opened.
     boolean isReady();
+
+    /// Call it after reading, and discard the result if it fails: a file has changed since it was written.
+    default void requireIntact() throws IOException {}
 
     @Override
     void close();

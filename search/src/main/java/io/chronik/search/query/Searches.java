@@ -53,6 +53,9 @@ public final class Searches {
             if (views.isEmpty()) views.add(new EmptyIndex());
             try (SearchScope scope = new SearchScope(views, deadline)) {
                 return new SearchResponse.Reply(200, new SearchRun(scope, request).respond(log, readable));
+            } finally {
+                // This also replaces any exception that damage has caused, so that another copy is tried.
+                for (IndexView view : views) view.requireIntact();
             }
         } catch (SearchRefused e) {
             return error(e);
