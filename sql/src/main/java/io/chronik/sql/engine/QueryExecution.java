@@ -132,6 +132,7 @@ final class QueryExecution {
 
     private boolean send(ResultReader.Part part, TopicTables opened) {
         failIfScanFailed(opened);
+        if (!hasSent || part.isLast()) inputs.copies().requireIntact();
         mustRerun = !hasSent && opened.widenColumns();
         if (mustRerun) return false;
         hasSent = true;

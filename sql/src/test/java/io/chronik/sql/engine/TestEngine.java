@@ -58,10 +58,13 @@ public record TestEngine(TopicSource source, Path temporary, QueryLimits limits)
     }
 
     public RunningQuery start(SqlQuery query) {
+        return start(query, new QueryCopies(temporary.resolve("sql"), temporary, _ -> {
+            throw new Failure("there are no copies");
+        }));
+    }
+
+    public RunningQuery start(SqlQuery query, QueryCopies copies) {
         try {
-            var copies = new QueryCopies(temporary.resolve("sql"), temporary, _ -> {
-                throw new Failure("there are no copies");
-            });
             return new EngineQuery(new QueryDatabase(), new QueryInputs(source, copies), query, limits, temporary);
         } catch (SQLException e) {
             throw new IllegalStateException(e);

@@ -186,7 +186,8 @@ public final class TopicFiles {
         deleteIf(partition, file::equals);
     }
 
-    private void create() throws IOException {
+    /// Creates the directory and the file with the topic's name, unless they are intact.
+    public void create() throws IOException {
         if (topicOf(directory).equals(Optional.of(topic))) return;
         Files.createDirectories(directory);
         Files.writeString(directory.resolve(NAME_FILE), topic);

@@ -43,6 +43,7 @@ final class FileChecks {
             }
         }
         nextMs = nowMs + intervalMs;
+        files.create();
     }
 
     /// Those of the files, by partition, that may be read now.

@@ -5,6 +5,7 @@ import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.server.child.ClusterAccess;
+import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.CopyFile;
@@ -46,7 +47,17 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     private int linkCount;
     private boolean isClosed;
 
-    private record Borrowed(Path link, FileContents contents) {}
+    private record Borrowed(Path link, CopiesRequest.Entry entry, FileContents contents) {
+        boolean isIntact() {
+            try {
+                // Another query may only have suspected it.
+                return TopicFiles.isUnchanged(link, entry.file(), entry.modifiedNs())
+                        || Checksums.crc32c(link) == entry.file().crc32c();
+            } catch (IOException _) {
+                return false;
+            }
+        }
+    }
 
     /// Does no I/O.
     ///
@@ -102,6 +113,12 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         return reads.replacements();
     }
 
+    /// @throws Failure if a file has changed since the query took it
+    public synchronized void requireIntact() {
+        if (!borrowed.values().stream().allMatch(Borrowed::isIntact))
+            throw new Failure("a Parquet copy was damaged while the query read it; run the query again");
+    }
+
     /// Makes the node verify the files before any query reads them again. Call it if DuckDB could not read one.
     public synchronized void suspect() {
         borrowed.values().forEach(each -> touch(each.link()));
@@ -148,7 +165,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         }
         if (!TopicFiles.isUnchanged(link, entry.file(), entry.modifiedNs())) return Optional.empty();
         try {
-            Borrowed added = new Borrowed(link, FileContents.beside(path));
+            Borrowed added = new Borrowed(link, entry, FileContents.beside(path));
             borrowed.put(path, added);
             return Optional.of(added);
         } catch (IOException damagedOrReplaced) {

@@ -5,19 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.sql.SqlQuery;
 import io.chronik.admin.sql.SqlStats;
+import io.chronik.server.files.FileHarm;
 import io.chronik.sql.copies.child.ParquetWriter;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.QueryCopies;
+import io.chronik.sql.engine.TestEngine;
 import io.chronik.sql.table.ScanBounds;
+import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
 import io.chronik.sql.table.TopicTable;
 import io.chronik.sql.table.TopicTables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,12 +36,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Real Parquet files, read by DuckDB, give the same rows and counts as the log.
 class CopiedTablesTest {
@@ -140,6 +149,45 @@ class CopiedTablesTest {
         assertThat(links).doesNotExist();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aDamagedFileChangesNoResultAndIsWrittenAgain(FileHarm harm) throws Exception {
+        topics.append("orders", 0, 1, "k", "{\"n\":7}");
+        catchUp();
+        Function<TopicTable, String> all = table -> table.select(ScanBounds.ALL, _ -> true);
+        Answer expected = run(TableCopies.NONE, all).answer();
+        for (String kind : List.of(".parquet", ".columns", "topic")) {
+            for (boolean isStopped : List.of(false, true)) {
+                // When
+                byte[] intact = Files.readAllBytes(file(kind));
+                damage(file(kind), harm);
+                if (isStopped) startCopier();
+
+                // Then
+                try (QueryCopies copies = copies()) {
+                    assertThat(run(copies, all).answer()).isEqualTo(expected);
+                }
+                catchUp();
+                assertThat(file(kind)).hasBinaryContent(intact);
+            }
+        }
+    }
+
+    @Test
+    void aQueryFailsIfACopyIsDamagedWhileItRunsButNotIfItIsOnlySuspected() throws Exception {
+        topics.append("orders", 0, 1, "k", "{\"n\":7}");
+        catchUp();
+        try (QueryCopies suspected = borrowedCopies();
+                QueryCopies damaged = borrowedCopies()) {
+            suspected.suspect();
+            assertThat(selectOne(suspected).lines()).containsExactly("1");
+
+            damage(file(".parquet"), FileHarm.FLIP_A_BIT);
+
+            assertThat(selectOne(damaged).error().message()).contains("Parquet copy was damaged");
+        }
+    }
+
     @Test
     void aTimeOfDayIsStoredAsText() {
         assertThat(ParquetSql.storedType(
@@ -164,6 +212,32 @@ class CopiedTablesTest {
                         + "\"who\":{\"name\":\"O'Né\",\"age\":" + random.nextInt(9) + "}"
                         + (step > 0 ? ",\"it's \\\"new\\\"\":true}" : "}");
         };
+    }
+
+    private QueryCopies borrowedCopies() {
+        QueryCopies copies = copies();
+        assertThat(copies.replace(topic, topics.ranges(topic, List.of(0)), TableColumn.FIXED))
+                .isNotEmpty();
+        return copies;
+    }
+
+    private TestEngine.Result selectOne(QueryCopies copies) {
+        return TestEngine.Result.of(new TestEngine(topics, directory).start(SqlQuery.of("SELECT 1"), copies));
+    }
+
+    private Path file(String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(TopicFiles.root(directory))) {
+            return files.filter(path -> path.toString().endsWith(suffix))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /// These files are written once, so an older copy is empty.
+    private static void damage(Path file, FileHarm harm) throws IOException {
+        harm.applyTo(file, new byte[0]);
+        // The file system's clock may not have ticked since the file was written.
+        if (Files.exists(file)) Files.setLastModifiedTime(file, FileTime.fromMillis(1));
     }
 
     private void catchUp() throws IOException {
