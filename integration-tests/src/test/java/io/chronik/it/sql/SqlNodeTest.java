@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.sql.SqlClient;
 import io.chronik.admin.sql.SqlError.Kind;
 import io.chronik.admin.sql.SqlQuery;
+import io.chronik.it.fault.files.Harm;
 import io.chronik.it.node.Clients;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a query reads, and what happens when it or its client misbehaves. The node runs one query at a time, and has no
@@ -126,6 +129,19 @@ class SqlNodeTest {
             assertThat(Outcome.read(running).failure(Kind.ENGINE)).contains("killed by signal 9");
             assertThat(Outcome.read(queued).rows()).containsExactly("3");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDamagedLibraryIsReplacedBeforeTheNextQuery(Harm harm) throws IOException {
+        node.query(COUNT).rows();
+        Path library = node.process().dataDir().resolve("sql/library/libduckdb_java.so");
+        int intact = Arrays.hashCode(Files.readAllBytes(library));
+
+        harm.applyTo(library, new byte[0]);
+
+        assertThat(node.query(COUNT).rows()).containsExactly("3");
+        assertThat(Arrays.hashCode(Files.readAllBytes(library))).isEqualTo(intact);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
@@ -30,18 +31,26 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     private final QueryLimits limits;
     private final Path home;
     private final Path codecs;
+    private final BooleanSupplier isLibraryUnchanged;
     private final CompletableFuture<String> ended;
     private final CompletableFuture<Boolean> cleanedUp = new CompletableFuture<>();
     private volatile boolean isKilled;
     private volatile boolean exceededMemory;
 
-    EngineProcess(ChildProcess<Q, A> child, Reservation memory, QueryLimits limits, Path home, Path codecs) {
+    EngineProcess(
+            ChildProcess<Q, A> child,
+            Reservation memory,
+            QueryLimits limits,
+            Path home,
+            Path codecs,
+            BooleanSupplier isLibraryUnchanged) {
         this.child = child;
         this.memory = memory;
         this.limitBytes = memory.sizeBytes();
         this.limits = limits;
         this.home = home;
         this.codecs = codecs;
+        this.isLibraryUnchanged = isLibraryUnchanged;
         ended = child.ended();
     }
 
@@ -97,6 +106,7 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
 
     /// False if the process has ended.
     public boolean resume() {
+        if (!isLibraryUnchanged.getAsBoolean()) kill("the file with DuckDB's library has changed");
         return memory.resume() && isAlive();
     }
 

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 
 /// Starts the children of one node that run DuckDB. Thread-safe.
 public final class EngineProcesses implements AutoCloseable {
@@ -41,7 +41,7 @@ public final class EngineProcesses implements AutoCloseable {
     private final AtomicLong started = new AtomicLong();
 
     // Guarded by this object's monitor.
-    private @Nullable String driverJar;
+    private boolean hasCleanedUp;
     private boolean isClosed;
 
     public EngineProcesses(NodeConfig config, FeatureGuard guard) {
@@ -86,7 +86,8 @@ public final class EngineProcesses implements AutoCloseable {
         EngineMemory memory = new EngineMemory(reservation.sizeBytes());
         if (isClosed) throw new Failure("the node is shutting down");
         try {
-            if (driverJar == null) driverJar = prepare();
+            String driverJar = prepare();
+            BooleanSupplier isLibraryUnchanged = NativeLibrary.watch(libraryDirectory);
             String number = Long.toString(started.incrementAndGet());
             Path home = childDirectories.resolve(number);
             // The compression libraries unpack themselves, and need a directory that allows execution too.
@@ -103,8 +104,8 @@ public final class EngineProcesses implements AutoCloseable {
                             "-Dorg.xerial.snappy.tempdir=" + codecs),
                     List.of(driverJar, mainClass, directory.toString()),
                     home);
-            var process =
-                    new EngineProcess<>(children.start(launch, protocol), reservation, limits(memory), home, codecs);
+            var process = new EngineProcess<>(
+                    children.start(launch, protocol), reservation, limits(memory), home, codecs, isLibraryUnchanged);
             running.add(process);
             process.watch(() -> running.remove(process));
             return process;
@@ -126,9 +127,12 @@ public final class EngineProcesses implements AutoCloseable {
         claimDirectory();
         try {
             JarURLConnection packed = NativeLibrary.find(System.getProperty("os.name"), System.getProperty("os.arch"));
-            // The children of an earlier run may have been killed together with their node.
-            Utils.delete(childDirectories.toFile());
-            Utils.delete(libraryDirectory.resolve(CODECS).toFile());
+            if (!hasCleanedUp) {
+                // The children of an earlier run may have been killed together with their node.
+                Utils.delete(childDirectories.toFile());
+                Utils.delete(libraryDirectory.resolve(CODECS).toFile());
+                hasCleanedUp = true;
+            }
             NativeLibrary.unpack(packed, libraryDirectory);
             return packed.getJarFileURL().toString();
         } catch (Failure e) {

@@ -1,6 +1,7 @@
 package io.chronik.sql.process;
 
 import io.chronik.admin.Failure;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -9,11 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.jar.JarEntry;
 import java.util.zip.CRC32;
 
 /// DuckDB's native library. Its driver would unpack the 70 MB at each start of a child, so the node keeps one copy.
 final class NativeLibrary {
+    private static final String FILE_NAME = System.mapLibraryName("duckdb_java");
+
     private NativeLibrary() {}
 
     /// The name of the library in DuckDB's jars.
@@ -41,7 +45,7 @@ final class NativeLibrary {
     ///
     /// @throws Failure if the directory does not allow execution
     static void unpack(JarURLConnection packed, Path directory) throws IOException {
-        Path library = Files.createDirectories(directory).resolve(System.mapLibraryName("duckdb_java"));
+        Path library = Files.createDirectories(directory).resolve(FILE_NAME);
         JarEntry entry = packed.getJarEntry();
         if (!Files.isRegularFile(library) || checksum(library) != entry.getCrc()) {
             Path partial = directory.resolve("partial");
@@ -56,6 +60,14 @@ final class NativeLibrary {
         if (!Files.isExecutable(library))
             throw new Failure("cannot load DuckDB from " + directory + ": its file system is mounted noexec; set "
                     + EngineProcesses.LIBRARY_DIRECTORY + " to a directory that allows execution");
+    }
+
+    /// Tells whether the library is still as it is now. A change reaches the processes that have loaded it.
+    static BooleanSupplier watch(Path directory) {
+        File library = directory.resolve(FILE_NAME).toFile();
+        long modifiedMs = library.lastModified();
+        long sizeBytes = library.length();
+        return () -> library.lastModified() == modifiedMs && library.length() == sizeBytes;
     }
 
     private static long checksum(Path file) throws IOException {

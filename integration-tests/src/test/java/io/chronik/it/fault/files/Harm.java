@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /// What a bad disk does to a file. The file keeps its inode, unless it is deleted.
-enum Harm {
+public enum Harm {
     FLIP_A_BIT,
     CUT,
     ZERO_A_BLOCK,
@@ -18,7 +18,7 @@ enum Harm {
     private static final int BLOCK_BYTES = 4_096;
 
     /// @param older what the file held earlier
-    void applyTo(Path path, byte[] older) throws IOException {
+    public void applyTo(Path path, byte[] older) throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         int usedBytes = bytes.length;
         while (usedBytes > 0 && bytes[usedBytes - 1] == 0) usedBytes--;
