@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ import org.slf4j.event.Level;
 final class LoadedPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(LoadedPartitions.class);
     static final long RELOAD_MS = 2_000;
+
+    /// A repair usually takes less, and a leader whose repair takes seconds resigns.
+    private static final long AFTER_REPAIR_MS = 250;
 
     private final String topic;
     private final Timer timer;
@@ -91,17 +95,18 @@ final class LoadedPartitions {
 
     private void reloadLater(Load load, Throwable failure) {
         if (closed || !loadsOf(load.partition()).counts(load)) return;
+        long delayMs = failure instanceof ReplicaNotAvailableException ? AFTER_REPAIR_MS : RELOAD_MS;
         // Who does not lead any more is about to hear of it.
         LOG.atLevel(failure instanceof NotLeaderOrFollowerException ? Level.DEBUG : Level.ERROR)
                 .addKeyValue("partition", new TopicPartition(topic, load.partition()))
-                .addKeyValue("againInMs", RELOAD_MS)
+                .addKeyValue("againInMs", delayMs)
                 .setCause(failure)
                 .log("A coordinator's partition could not be loaded");
-        lookLater(load);
+        lookLater(load, delayMs);
     }
 
-    private void lookLater(Load load) {
-        timer.add(new TimerTask(RELOAD_MS) {
+    private void lookLater(Load load, long delayMs) {
+        timer.add(new TimerTask(delayMs) {
             @Override
             public void run() {
                 reload(load);
@@ -120,7 +125,7 @@ final class LoadedPartitions {
     /// When nobody asked for that, something has failed; the runtime may load it anew by itself.
     synchronized void onUnloaded(int partition) {
         Load missing = loadsOf(partition).onUnloaded();
-        if (!closed && missing != null) lookLater(missing);
+        if (!closed && missing != null) lookLater(missing, RELOAD_MS);
     }
 
     void onLoaded(int partition) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 final class LogExtent {
     private final OffsetCheckpoints files;
     private LogStart start;
+    private boolean isStored = true;
     private long endOffset;
     private LeaderEpochHistory epochs;
 
@@ -31,9 +32,15 @@ final class LogExtent {
         return start;
     }
 
-    /// It is stored with the next start offset. Forgetting it only makes other replicas check for themselves.
+    /// Until [#storeConfirmation], a crash forgets it, and other replicas check for themselves.
     void confirm(long offset) {
-        start = start.max(new LogStart(start.offset(), offset));
+        LogStart next = start.max(new LogStart(start.offset(), offset));
+        isStored &= next.equals(start);
+        start = next;
+    }
+
+    void storeConfirmation() throws IOException {
+        if (!isStored) startAt(start);
     }
 
     /// The log end offset (exclusive).
@@ -64,6 +71,7 @@ final class LogExtent {
     void startAt(LogStart next) throws IOException {
         files.writeStart(start.max(next));
         start = start.max(next);
+        isStored = true;
         epochs = epochs.from(start());
     }
 

@@ -120,6 +120,9 @@ public interface PartitionLog extends AutoCloseable {
 
     LogStart start();
 
+    /// Recovery found neither the batches below this offset nor a snapshot of their producers.
+    long missedProducersEndOffset();
+
     /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
     /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
     long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs);

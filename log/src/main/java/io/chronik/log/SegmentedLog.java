@@ -81,6 +81,7 @@ final class SegmentedLog implements PartitionLog {
     private final RepairDriver repair;
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
+    private final long missedProducersEndOffset;
     private final Supplier<LogState> latest;
     private LogSettings settings;
     private boolean mirror;
@@ -101,6 +102,7 @@ final class SegmentedLog implements PartitionLog {
         this.extent = new LogExtent(
                 OffsetCheckpoints.of(context.files()), recovered.start(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
+        this.missedProducersEndOffset = recovered.missedEndOffset();
         this.synced = new SyncProgress(context, segments.last(), extent.end());
         this.checkpoints = new CheckpointSchedule(
                 new CheckpointWriter(
@@ -402,6 +404,11 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
+    public long missedProducersEndOffset() {
+        return missedProducersEndOffset;
+    }
+
+    @Override
     public ProducerSnapshot producersAtStart() {
         return producers.before(extent.start());
     }
@@ -448,6 +455,7 @@ final class SegmentedLog implements PartitionLog {
             context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
+        context.damage().onProducersKnownBelow(Long.MAX_VALUE);
         context.damage().forgetBelow(newStartOffset);
         forgetMissedProducers();
         checkpoints.onStale();
@@ -463,6 +471,7 @@ final class SegmentedLog implements PartitionLog {
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
         long freed = removeOldest(retention().deletable(segments.all(), extent.start(), belowUnseen(removable), nowMs));
+        storeConfirmation();
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
@@ -479,6 +488,10 @@ final class SegmentedLog implements PartitionLog {
     private long belowUnseen(long offset) {
         Optional<DamagedRange> unseen = view.awaitedUnseen();
         return unseen.isEmpty() ? offset : Math.min(offset, unseen.get().fromOffset());
+    }
+
+    private void storeConfirmation() {
+        context.attempt("could not store that a deletion is confirmed", extent::storeConfirmation);
     }
 
     private LocalRetention retention() {
@@ -507,20 +520,15 @@ final class SegmentedLog implements PartitionLog {
         return freed;
     }
 
-    /// The segments below `startOffset` are about to be deleted, by retention or by recovery.
+    /// The batches below `startOffset` are no longer repaired, and are about to be deleted.
     private void keepProducersBelow(long startOffset) {
-        if (uploaded == null) return;
-        long boundary = -1;
-        for (Segment segment : segments.all()) {
-            if (segment.nextOffset() <= startOffset) boundary = segment.nextOffset();
-        }
-        if (boundary >= 0) writeStartSnapshot(producers.before(boundary));
+        if (uploaded != null && startOffset > 0) writeStartSnapshot(producers.before(startOffset));
     }
 
     /// A failure must not stop the deletion, which may be what frees a full disk.
     private void writeStartSnapshot(ProducerSnapshot snapshot) {
-        if (snapshot.entries().isEmpty()) return;
         try {
+            context.directory().create();
             new StartSnapshot(context.files()).write(snapshot);
             context.files().directory().sync();
         } catch (IOException e) {
@@ -595,11 +603,7 @@ final class SegmentedLog implements PartitionLog {
     public void healCheckpoints() {
         if (failed != null || !context.damage().takeCheckpointCheck()) return;
         if (repair.healCheckpoints(compaction.cleanEndOffset())) requestCheckpoint();
-        long firstOffset = segments.all().isEmpty()
-                ? extent.end()
-                : segments.all().getFirst().baseOffset();
-        if (uploaded != null && !new StartSnapshot(context.files()).covers(firstOffset))
-            writeStartSnapshot(producers.before(firstOffset));
+        if (!new StartSnapshot(context.files()).covers(extent.start())) keepProducersBelow(extent.start());
     }
 
     @Override
@@ -619,6 +623,7 @@ final class SegmentedLog implements PartitionLog {
             boolean applies = repair.accept(done, compaction.cleanEndOffset(), nowMs) && failed == null;
             if (applies) {
                 if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
+                context.damage().onProducersKnownBelow(Long.MAX_VALUE);
                 repair.apply(done, image().checkpoint(), compaction.cleanEndOffset(), nowMs);
                 forgetMissedProducers();
                 closeDeletedMirroredTransactions();
@@ -633,7 +638,9 @@ final class SegmentedLog implements PartitionLog {
 
     private void forgetMissedProducers() {
         long endOffset = context.damage().takeForgottenEndOffset();
-        if (endOffset > 0) producers.onMissedBelow(endOffset);
+        if (endOffset == 0) return;
+        producers.onMissedBelow(endOffset);
+        keepProducersBelow(extent.start());
     }
 
     // ---- Truncation ----
@@ -715,6 +722,7 @@ final class SegmentedLog implements PartitionLog {
         stopCounting();
         boolean intact = context.services().failure().get() == null;
         if (synced.endOffset() < extent.end() && intact) onSynced(synced.syncNow(view));
+        if (intact && failed == null) storeConfirmation();
         synced.release();
         context.directory().release();
         boolean isKnown = failed == null && synced.endOffset() == extent.end();

@@ -1,6 +1,8 @@
 package io.chronik.replication;
 
+import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogView;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -24,6 +26,7 @@ final class RemoteContinuation {
                 .log("the new leader lacks records that are in the object store; its log continues after them");
         replica.uncommit(remote.endOffset());
         replica.restartAt(remote.endOffset());
+        replica.log.adoptProducers(new ProducerSnapshot(remote.endOffset(), List.of()));
     }
 
     private static boolean continues(LogView log, RemotePart remote) {

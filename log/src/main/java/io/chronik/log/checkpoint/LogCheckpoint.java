@@ -46,6 +46,7 @@ public record LogCheckpoint(
 
     public void write(Disk disk, PartitionDirectory directory, CheckpointFile.Sync sync) throws IOException {
         List<String> lines = lines();
+        lines.set(0, lines.getFirst() + " " + directory.owner());
         lines.addFirst(VERSION);
         boolean synced = sync == CheckpointFile.Sync.BEFORE_RENAME;
         new CheckpointFile(disk, directory.file(synced ? FILE : UNSYNCED_FILE)).write(lines, sync);
@@ -110,6 +111,8 @@ public record LogCheckpoint(
             throws IOException {
         Optional<List<String>> lines = new CheckpointFile(disk, directory.file(name)).read();
         if (lines.isEmpty() || !lines.get().getFirst().equals(VERSION)) return Optional.empty();
+        String[] head = lines.get().get(1).split(" ", -1);
+        if (head.length > 5 && !directory.isOwnedBy(head[5])) return Optional.empty();
         return Optional.of(parse(lines.get().subList(1, lines.get().size())));
     }
 

@@ -18,7 +18,7 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     public static final String CLEAN_END = "cleaner-offset-checkpoint";
     public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     private static final String VERSION = "0";
-    private static final String WITH_CONFIRMED_OFFSET = "1";
+    private static final String WITH_OWNER = "1";
 
     public static OffsetCheckpoints of(LogFiles files) {
         return new OffsetCheckpoints(files.disk(), files.directory());
@@ -31,21 +31,25 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
         directory.sync();
     }
 
-    /// The version, the confirmed offset if it differs, and the start offset. Older releases read only the last line.
-    private static List<String> lines(LogStart start) {
-        return start.isConfirmed()
-                ? lines(start.offset())
-                : List.of(WITH_CONFIRMED_OFFSET, Long.toString(start.confirmedOffset()), Long.toString(start.offset()));
+    /// Older releases wrote only the first and the last line, and read only the last.
+    private List<String> lines(LogStart start) {
+        return List.of(
+                WITH_OWNER, Long.toString(start.confirmedOffset()), directory.owner(), Long.toString(start.offset()));
     }
 
     private static List<String> lines(long offset) {
         return List.of(VERSION, Long.toString(offset));
     }
 
+    /// Empty if the file is missing or damaged, or was written for another partition.
     public Optional<LogStart> readStart() throws IOException {
-        return file(START_OFFSET)
-                .read()
-                .map(lines -> new LogStart(Long.parseLong(lines.getLast()), Long.parseLong(lines.get(1))));
+        List<String> lines = file(START_OFFSET).read().orElse(List.of());
+        boolean isOwn = lines.size() == 4
+                ? directory.isOwnedBy(lines.get(2))
+                : lines.size() == 2 && lines.getFirst().equals(VERSION);
+        return isOwn
+                ? Optional.of(new LogStart(Long.parseLong(lines.getLast()), Long.parseLong(lines.get(1))))
+                : Optional.empty();
     }
 
     /// The log has been compacted below `offset`, so offsets may be missing there. Losing this file costs one more
@@ -90,7 +94,7 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
 
     private boolean holds(String name, List<String> expected) {
         try {
-            if (!disk.exists(directory.file(name))) return expected.equals(lines(0));
+            if (!disk.exists(directory.file(name))) return expected.getLast().equals("0");
             directory.dropCached(directory.file(name));
             return file(name).read().equals(Optional.of(expected));
         } catch (IOException unreadable) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ public final class PartitionDirectory {
     private volatile boolean created;
     private volatile boolean durable;
     private volatile boolean released;
+    private volatile @Nullable StoredPartition origin;
 
     public PartitionDirectory(Disk disk, DirectorySync parent, TopicIdPartition id) throws IOException {
         this(disk, parent, parent.directory().resolve(name(id.topicId(), id.partition())), id);
@@ -99,16 +101,48 @@ public final class PartitionDirectory {
     public void create() throws IOException {
         if (created) return;
         disk.createDirectories(path);
+        origin = new StoredPartition(topicId(), partition());
         if (!disk.exists(file(METADATA))) writeMetadata();
         created = true;
+    }
+
+    /// The directory's first name, by which its checkpoints show that they belong here. It outlasts an undelete
+    /// under another topic id.
+    public String owner() {
+        return name(origin().topicId(), origin().partition());
+    }
+
+    /// Whether a checkpoint that names `owner` belongs here. Without `partition.metadata`, it is believed.
+    public boolean isOwnedBy(String owner) {
+        if (owner.equals(name(topicId(), partition()))) return true;
+        if (origin == null) origin = storedOrigin().or(() -> identify(owner)).orElse(null);
+        return owner.equals(owner());
+    }
+
+    private StoredPartition origin() {
+        StoredPartition known = origin;
+        if (known == null) origin = known = storedOrigin().orElse(new StoredPartition(topicId(), partition()));
+        return known;
+    }
+
+    private Optional<StoredPartition> storedOrigin() {
+        try {
+            return checkpoint()
+                    .read()
+                    .filter(lines -> lines.size() > 1)
+                    .flatMap(lines -> identify(
+                            lines.get(0).replace("topic_id ", "") + lines.get(1).replace("partition ", "-")));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private void writeMetadata() throws IOException {
         checkpoint()
                 .write(
                         List.of(
-                                "topic_id " + id.topicId(),
-                                "partition " + id.partition(),
+                                "topic_id " + origin().topicId(),
+                                "partition " + origin().partition(),
                                 "topic " + id.topicPartition().topic()),
                         CheckpointFile.Sync.LATER);
     }
@@ -131,7 +165,7 @@ public final class PartitionDirectory {
         try {
             if (!durable && !disk.exists(file(METADATA))) writeMetadata();
         } catch (IOException e) {
-            // Only people read the file, so it can wait for a scrub, and must not fail the fsync.
+            // A log opens without the file, so it can wait for a scrub, and must not fail the fsync.
             if (!LogFailure.of(METADATA, e).diskFull()) throwUnlessReleased(e);
         }
     }

@@ -401,7 +401,7 @@ public final class ProducerStates {
     /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches
     /// since.
     public void onTruncated(long endOffset, HeaderReplay log, long nowMs) throws IOException {
-        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), log, endOffset);
+        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), endOffset);
         unstable.clear();
         verified.clear();
         if (entries.isEmpty() && before.entries().isEmpty()) return;
@@ -412,6 +412,7 @@ public final class ProducerStates {
         entries.clear();
         restore(before, log, endOffset);
         log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));
+        log.files().damage().onProducersKnownBelow(before.offset());
         recount();
     }
 
@@ -422,7 +423,7 @@ public final class ProducerStates {
 
     /// Rebuilds the state of a log that ends at `endOffset`, because batches from `fromOffset` on were missed.
     public void onRepaired(long fromOffset, long endOffset, HeaderReplay log, long nowMs) throws IOException {
-        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(fromOffset), log, endOffset);
+        ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(fromOffset), endOffset);
         List<ProducerEntry> known = all();
         unstable.clear();
         rebuild(before, log, endOffset, nowMs);

@@ -1,13 +1,12 @@
 package io.chronik.log.producer;
 
 import io.chronik.log.disk.CheckpointFile;
-import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The producer state at the first local offset of a tiered log, in the format of [ProducerSnapshot].
+/// The producer state at the local start offset of a tiered log, in the format of [ProducerSnapshot].
 ///
 /// The checkpoint's snapshot is written in the background, and a truncation deletes it. An untiered log can then
 /// rebuild its state from its segments. A tiered log has deleted them, although their records are still in the log
@@ -20,9 +19,9 @@ public record StartSnapshot(LogFiles files) {
         CheckpointFile.replace(files.disk(), path(), snapshot.encode(), CheckpointFile.Sync.BEFORE_RENAME);
     }
 
-    /// `known`, unless the segments no longer reach back to it and this snapshot is newer.
-    public ProducerSnapshot orElse(ProducerSnapshot known, HeaderReplay log, long endOffset) throws IOException {
-        if (known.offset() >= log.firstOffset().orElse(endOffset)) return known;
+    /// `known`, unless this snapshot is newer. Segments below the log start may have gaps.
+    public ProducerSnapshot orElse(ProducerSnapshot known, long endOffset) throws IOException {
+
         return read().filter(stored -> known.offset() < stored.offset() && stored.offset() <= endOffset)
                 .orElse(known);
     }

@@ -9,7 +9,6 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
-import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
@@ -36,8 +35,9 @@ public final class LogRecovery {
     private final boolean foundDurable;
     private final long nowMs;
     private final ProducerStates producers;
+    private long missedEndOffset;
 
-    /// The state of the recovered log.
+    /// The state of the recovered log. `producers` may lack the deleted batches below `missedEndOffset`.
     public record Recovered(
             List<Segment> segments,
             boolean rolled,
@@ -46,7 +46,8 @@ public final class LogRecovery {
             long recoveryPoint,
             long cleanEndOffset,
             LeaderEpochHistory epochs,
-            ProducerStates producers) {
+            ProducerStates producers,
+            long missedEndOffset) {
         public Recovered {
             segments = List.copyOf(segments);
         }
@@ -69,7 +70,8 @@ public final class LogRecovery {
         Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
         return known.isPresent()
                 ? recover(known.get(), durableOffset)
-                : new Recovered(List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers);
+                : new Recovered(
+                        List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers, 0);
     }
 
     private Recovered recover(CheckpointedState known, long durableOffset) throws IOException {
@@ -91,7 +93,8 @@ public final class LogRecovery {
                 known.writtenPoint(),
                 Math.min(known.cleanEndOffset(), endOffset),
                 epochs,
-                producers);
+                producers,
+                missedEndOffset);
     }
 
     /// Deletes the segments below the start offset, which a crash during retention can leave behind. Segments that
@@ -120,13 +123,11 @@ public final class LogRecovery {
             throws IOException {
         HeaderReplay log = new HeaderReplay(segments, files);
         ProducerSnapshot checkpointed = snapshot(known, endOffset).orElse(new ProducerSnapshot(0, List.of()));
-        // A power failure can bring back some of the deleted segments, with gaps between them.
-        Optional<ProducerSnapshot> atStart = known.producersAtStart()
-                .filter(stored -> stored.offset() > checkpointed.offset() && stored.offset() <= startOffset);
-        ProducerSnapshot snapshot =
-                atStart.isPresent() ? atStart.get() : new StartSnapshot(files).orElse(checkpointed, log, endOffset);
+        ProducerSnapshot snapshot = known.producersAtStart()
+                .filter(stored -> stored.offset() > checkpointed.offset() && stored.offset() <= endOffset)
+                .orElse(checkpointed);
         producers.restore(snapshot, log, endOffset);
-        if (atStart.isPresent() || !files.damage().ranges().isEmpty()) producers.remember(snapshot);
+        if (!files.damage().ranges().isEmpty()) producers.remember(snapshot);
         long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
@@ -144,6 +145,9 @@ public final class LogRecovery {
         }
         if (checkpoint.isEmpty() || checkpoint.get().damage().isEmpty())
             files.damage().onProducersKnownBelow(producersFrom);
+        if (producersFrom < log.firstOffset().orElse(endOffset))
+            missedEndOffset = Math.min(startOffset, log.firstOffset().orElse(endOffset));
+        missedEndOffset = Math.max(missedEndOffset, files.damage().forgottenEndOffset());
         return epochs.history.before(endOffset).from(startOffset);
     }
 

@@ -143,6 +143,7 @@ public final class SegmentRepair implements AutoCloseable {
             long to = Math.min(cursor.nextOffset(), endOffset);
             if (hole == null) out.add(cursor.batch());
             else if (to > log.startOffset()) leave(hole, to, out);
+            else if (!settings.compaction().enabled()) markDamaged(to, out); // The start offset can get lost.
             doneOffset = to;
         }
     }
@@ -162,8 +163,7 @@ public final class SegmentRepair implements AutoCloseable {
                 out.addDamaged(bytes.flip(), toOffset);
             }
         }
-        if (out.segment().sizeBytes() == position)
-            out.addDamaged(StandardCharsets.US_ASCII.encode("damaged ".repeat(8)), toOffset);
+        if (out.segment().sizeBytes() == position) markDamaged(toOffset, out);
         left.add(new DamagedRange(
                 out.segment().baseOffset(),
                 position,
@@ -172,6 +172,10 @@ public final class SegmentRepair implements AutoCloseable {
                 toOffset,
                 true,
                 hole.cause()));
+    }
+
+    private static void markDamaged(long toOffset, SegmentOutput out) throws IOException {
+        out.addDamaged(StandardCharsets.US_ASCII.encode("damaged ".repeat(8)), toOffset);
     }
 
     /// Copies the rest, if there is anything to gain.

@@ -127,7 +127,11 @@ public final class DamagedRanges {
         return true;
     }
 
-    /// A snapshot has the producers of whatever was dropped below `offset`.
+    public synchronized long forgottenEndOffset() {
+        return forgottenEndOffset;
+    }
+
+    /// The producer state has missed nothing of what was dropped so far below `offset`.
     public synchronized void onProducersKnownBelow(long offset) {
         if (forgottenEndOffset <= offset) forgottenEndOffset = 0;
     }

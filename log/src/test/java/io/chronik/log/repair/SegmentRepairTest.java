@@ -21,6 +21,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogSlice;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Damages one of two equal logs, and repairs it from the other.
 class SegmentRepairTest {
     private static final int BATCHES = 60;
+    private static final TopicIdPartition OTHER_ID = new TopicIdPartition(TestLogs.ID.topicId(), 4, "orders");
     private static final long NOW_MS = 6_000;
     private static final long MUCH_LATER_MS = 1L << 40;
     private static final LogSettings PLAIN = TestSettings.segmentBytes(2_000);
@@ -333,6 +335,47 @@ class SegmentRepairTest {
         file.write(List.of("0", file.read().orElseThrow().getLast()), CheckpointFile.Sync.BEFORE_RENAME);
         own.restart();
         assertThat(own.log.start()).isEqualTo(LogStart.confirmed(2 * BATCHES));
+    }
+
+    @Test
+    void theCheckpointsOfAnotherPartitionAreIgnored() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        Replica other = new Replica(PLAIN);
+        other.log = other.logs.open(OTHER_ID, PLAIN);
+        other.filled().log.advanceStartOffset(50);
+        other.checkpoint();
+        own.log.advanceStartOffset(2);
+        own.checkpoint();
+        List<String> values = own.values();
+        for (String name : List.of(OffsetCheckpoints.START_OFFSET, LogCheckpoint.FILE)) {
+            // When
+            own.disk.replace(
+                    own.logs.directory().resolve(name),
+                    other.disk.content(otherDirectory(other).resolve(name)));
+            own.restart();
+
+            // Then
+            assertThat(own.values()).isEqualTo(values);
+            own.scrub();
+        }
+    }
+
+    @Test
+    void aDirectoryKeepsItsCheckpointsUnderAnotherName() throws IOException {
+        Replica own = new Replica(PLAIN).filled();
+        own.log.advanceStartOffset(50);
+        own.log.close();
+
+        own.disk.rename(own.logs.directory(), otherDirectory(own));
+
+        assertThat(own.logs.open(OTHER_ID, PLAIN).start()).isEqualTo(LogStart.confirmed(50));
+    }
+
+    private static Path otherDirectory(Replica replica) {
+        return replica.logs
+                .directory()
+                .resolveSibling(PartitionDirectory.name(OTHER_ID.topicId(), OTHER_ID.partition()));
     }
 
     @Test
@@ -683,7 +726,7 @@ class SegmentRepairTest {
         Replica own = new Replica(PLAIN);
         own.logs.with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
         own.restart();
-        PartitionLog other = own.logs.open(new TopicIdPartition(TestLogs.ID.topicId(), 4, "orders"), PLAIN);
+        PartitionLog other = own.logs.open(OTHER_ID, PLAIN);
         for (PartitionLog log : List.of(own.log, other)) {
             log.appendAsLeader(batch(0), 5, PartitionLog.Origin.CLIENT, NOW_MS);
             TestLogs.sync(log);

@@ -4,6 +4,7 @@ import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -147,6 +149,8 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
         LogView log = leading(id).view().log();
         try (LogSlice slice = log.read(fromOffset, log.endOffset(), maxBytes, true)) {
             return MemoryRecords.readableRecords(slice.copy());
+        } catch (LogDamaged damage) {
+            throw damage.isRepairable() ? new ReplicaNotAvailableException(damage.getMessage(), damage) : damage;
         } catch (IOException failure) {
             throw new KafkaStorageException("cannot read " + id + " at " + fromOffset, failure);
         }

@@ -291,8 +291,11 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             if (partitions.containsKey(id) || !isHere(id)) continue;
             try {
                 if (offline.staysClosed(id)) continue;
-                Optional<Partition> partition =
-                        opener.open(id, topicSettings, formerTopics.isReplacedBy(id.topic(), topicId));
+                Optional<Partition> partition = opener.open(
+                        id,
+                        topicSettings,
+                        formerTopics.isReplacedBy(id.topic(), topicId),
+                        image.tiers().remoteLog(topicId, index));
                 if (partition.isEmpty()) continue;
                 partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
                 partition.get().repairWith(() -> repairer.accept(partition.get()));

@@ -7,6 +7,7 @@ import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
@@ -33,7 +34,7 @@ record ReplicaOpener(
     record Settings(LogSettings log, int minInSync) {}
 
     /// Empty if the replica is lost. `replacesFormer` means that a topic of the same name was deleted.
-    Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer) {
+    Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer, RemoteLog remote) {
         PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
         if (replacesFormer) log.admitFormerProducers();
         dropLastBatchIfImpossible(log);
@@ -41,6 +42,9 @@ record ReplicaOpener(
                 log.view(), store.writtenHighWatermark(id), topicSettings.log().durability());
         // Without its directory, a replica has nothing to keep.
         if (log.view().damaged() && !store.exists(id)) loss = ReplicaLoss.COMMITTED;
+        // As a leader it would write the retry of an uploaded batch again. A new copy gets the leader's producers.
+        boolean lacksProducers = remote.mode().isServed() && remote.startOffset() < log.missedProducersEndOffset();
+        if (lacksProducers && offline.isLost(id, ReplicaLoss.PARTS)) loss = ReplicaLoss.PARTS;
         if (loss != ReplicaLoss.NONE) {
             if (offline.isLost(id, loss)) {
                 log.close();

@@ -108,7 +108,8 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
         if (view.disputedStartOffset() == 0) return Optional.empty();
         return Optional.of("node " + view.assignment().leader() + " has deleted " + id.topicPartition()
                 + " below offset " + view.disputedStartOffset()
-                + ", which has not expired here and is kept; compare the retention settings of the nodes");
+                + ", which has not expired here and is kept; compare the retention settings of the nodes,"
+                + " or confirm the deletion with kafka-delete-records");
     }
 
     private static String finding(Damage range) {

@@ -153,6 +153,10 @@ class AimedMutantsTest {
     static List<Arguments> logStarts() {
         return List.of(
                 aimed(
+                        mutant("any checkpoint is believed", "PartitionDirectory", "owner.equals(owner())", "true"),
+                        REPAIR,
+                        "theCheckpointsOfAnotherPartitionAreIgnored"),
+                aimed(
                         mutant(
                                 "a follower deletes on its leader's word",
                                 "LeaderStart",
@@ -188,6 +192,10 @@ class AimedMutantsTest {
 
     static List<Arguments> elections() {
         return List.of(
+                aimed(
+                        mutant("a trashed replica is believed", "NodeLifecycle", "else if (!clean)", "else if (false)"),
+                        ELECTION,
+                        "aCrashWhileTheTopicIsInTheTrashCountsToo"),
                 aimed(
                         mutant("the last replica resigns by an old ISR", "LostReplicas", "isLast && ", "false && "),
                         "server.partitions.LostReplicaReportTest",

@@ -40,7 +40,7 @@ class RepairMutantsTest {
                         "a repair drops what it could not get",
                         "SegmentRepair",
                         "else if (to > log.startOffset()) leave(hole, to, out);",
-                        "",
+                        "else if (true) {}",
                         1_000_029L));
     }
 

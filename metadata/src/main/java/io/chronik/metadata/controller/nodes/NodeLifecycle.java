@@ -15,6 +15,7 @@ import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PartitionElections;
+import io.chronik.metadata.controller.partitions.RestoredPartitions;
 import io.chronik.metadata.controller.partitions.UncleanElection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,6 +122,7 @@ public final class NodeLifecycle {
         List<Command> commands = new ArrayList<>(initialMetadataVersion(process));
         // First, so that no image shows the new disk as an in-sync replica of a trashed partition.
         if (lostData) commands.addAll(TrashCommand.onDataLost(image, process.nodeId()));
+        else if (!clean) commands.addAll(RestoredPartitions.onUncleanStart(image, process.nodeId()));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
         commands.addAll(BalancingTriggers.onRegistration(image, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));

@@ -1,7 +1,10 @@
 package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.TrashedTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +30,34 @@ public final class RestoredPartitions {
         this.leaderEpoch = leaderEpoch;
     }
 
+    /// Makes `node` last known in the trashed partitions, so that its logs are compared after a restore.
+    public static List<Command> onUncleanStart(ClusterImage image, int node) {
+        if (!ElrPolicy.isEnabled(image)) return List.of();
+        List<Command> commands = new ArrayList<>();
+        for (TrashedTopic topic : image.trash().oldestFirst()) {
+            List<PartitionImage> doubted = topic.partitions().stream()
+                    .map(state -> doubting(state, node))
+                    .toList();
+            if (!doubted.equals(topic.partitions())) commands.addAll(TrashCommand.ofPartitions(topic.id(), doubted));
+        }
+        return commands;
+    }
+
+    private static PartitionImage doubting(PartitionImage state, int node) {
+        if (state.replicas().size() == 1 || !state.isCandidate(node)) return state;
+        List<Integer> isr = Reassignments.without(state.isr(), List.of(node));
+        return new PartitionImage(
+                state.replicas(),
+                state.adding(),
+                state.removing(),
+                isr,
+                state.leader() == node ? PartitionImage.NO_LEADER : state.leader(),
+                state.leaderEpoch(),
+                state.partitionEpoch(),
+                state.uncleanEpoch(),
+                state.outside(isr).doubting(node));
+    }
+
     /// The state of a partition whose replicas `complete`, at least one, have all its committed records. It has no
     /// leader yet if none of those is both alive and in the ISR.
     public PartitionImage clean(PartitionImage trashed, List<Integer> complete) {
@@ -45,7 +76,8 @@ public final class RestoredPartitions {
                 leaderEpoch,
                 trashed.partitionEpoch() + 1,
                 trashed.uncleanEpoch(),
-                trashed.elr().filter(complete::contains));
+                (trashed.elr().isEmpty() || alive.isEmpty() ? trashed.elr() : trashed.outside(alive))
+                        .filter(complete::contains));
         return Reassignments.next(state, elections::mayLead).orElse(state);
     }
 

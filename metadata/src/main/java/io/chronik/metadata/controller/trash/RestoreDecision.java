@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.trash;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashCommand;
@@ -185,9 +186,14 @@ public final class RestoreDecision {
         List<Integer> leaderless = new ArrayList<>();
         SortedSet<Integer> down = new TreeSet<>();
         for (int index = 0; index < restored.size(); index++) {
-            if (restored.get(index).hasLeader()) continue;
+            List<Integer> candidates = restored.get(index).candidates();
+            List<Integer> absent = candidates.stream()
+                    .filter(node -> image.node(node).filter(NodeImage::mayLead).isEmpty())
+                    .toList();
+            boolean comparesLogs = absent.isEmpty() || candidates.size() - absent.size() > 1;
+            if (restored.get(index).hasLeader() || comparesLogs) continue;
             leaderless.add(index);
-            down.addAll(restored.get(index).candidates());
+            down.addAll(absent);
         }
         if (leaderless.isEmpty()) return;
         warnings.add("There is no leader for " + named(leaderless) + " until an in-sync replica is back. Start node "

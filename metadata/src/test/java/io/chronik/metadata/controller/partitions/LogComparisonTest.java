@@ -9,9 +9,11 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance.PartitionKey;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.election.Elr;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,23 @@ class LogComparisonTest {
         assertThat(state().leader()).isEqualTo(2);
         assertThat(state().isr()).containsExactly(2);
         assertThat(state().uncleanEpoch()).isEqualTo(PartitionImage.NEVER);
+    }
+
+    @Test
+    void aCrashWhileTheTopicIsInTheTrashCountsToo() {
+        image = image.apply(new TrashCommand.TrashTopic(KEY.topicId(), 0));
+        crashAllAndStart(1, 2, 3);
+
+        var restore = RestoreDecision.decide(
+                new RestoreDecision.Request(KEY.topicId(), "t", KEY.topicId(), Map.of(), false, Map.of(), 0),
+                image,
+                SETTINGS,
+                CATALOG);
+        apply(restore);
+        ALL.forEach(node -> report(node, 0, node == 1 ? 90 : 100, 50));
+
+        assertThat(restore.reply().warnings()).isEmpty();
+        assertThat(state().isr()).containsExactly(2, 3);
     }
 
     @Test
