@@ -40,7 +40,8 @@ public interface CoordinatorLog {
     Bounds bounds(TopicPartition partition);
 
     /// A copy of whole batches from the one that contains `fromOffset` on, up to the log end, committed or not;
-    /// about `maxBytes` of them, at least one. Empty at the log end. May read the disk.
+    /// about `maxBytes` of them, at least one. Empty at the log end. May read the disk. Throws
+    /// `ReplicaNotAvailableException` while the batches are being repaired.
     MemoryRecords read(TopicPartition partition, long fromOffset, int maxBytes);
 
     /// The largest batch that [#append] takes (`max.message.bytes`).

@@ -4,6 +4,7 @@ import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ final class Following implements ReplicaRole {
     private State state = State.SYNCING;
     private long pendingFetchId = NO_FETCH;
     private long leaderHighWatermark;
+    private long commonEndOffset;
     private final LeaderStart leaderStart;
 
     /// A committed log end whose leader epoch the leader no longer knows, or -1.
@@ -56,8 +58,8 @@ final class Following implements ReplicaRole {
         this.leaderStart = new LeaderStart(replica, maxLagMs);
     }
 
-    long disputedStartOffset() {
-        return leaderStart.disputedOffset();
+    Optional<Dispute> dispute() {
+        return state == State.STUCK ? Optional.of(new Dispute.End(commonEndOffset)) : leaderStart.dispute();
     }
 
     private void become(State next) {
@@ -209,7 +211,7 @@ final class Following implements ReplicaRole {
             uncheckedEndOffset = ownEnd;
             syncThenFetch();
         } else {
-            if (leaderStart.disputedOffset() > 0) replica.requestQuarantine();
+            if (leaderStart.dispute().isPresent()) replica.requestQuarantine();
             later(RETRY_FETCH_MS, () -> fetch(replica.log.view()));
         }
     }
@@ -266,6 +268,7 @@ final class Following implements ReplicaRole {
 
     private void stayStuck(long endOffset) {
         become(State.STUCK);
+        commonEndOffset = endOffset;
         LOG.atError()
                 .addKeyValue("partition", replica.id)
                 .addKeyValue("leader", replica.assignment().leader())

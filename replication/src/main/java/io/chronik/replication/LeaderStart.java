@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +31,8 @@ final class LeaderStart {
         reported = start;
     }
 
-    /// The leader's start offset if this replica keeps records below it, and otherwise 0.
-    long disputedOffset() {
-        return isDisputed ? reported.offset() : 0;
+    Optional<Dispute> dispute() {
+        return isDisputed ? Optional.of(new Dispute.Start(reported.offset())) : Optional.empty();
     }
 
     /// Takes over as much as is justified, but nothing above the high watermark, which must stay within the log.

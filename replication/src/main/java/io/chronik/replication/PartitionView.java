@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
+import java.util.Optional;
 
 /// The immutable state of a replica, which its lane publishes after each change for other threads.
 ///
@@ -12,8 +13,6 @@ import io.chronik.log.read.LogView;
 ///
 /// `log` is the local log. If the partition is `tiered`, or about to be, its older records can be in the object store
 /// only, and consumers read [#whole()].
-///
-/// `disputedStartOffset` is 0, unless this follower keeps records below it that its leader has deleted too early.
 public record PartitionView(
         Assignment assignment,
         Role role,
@@ -24,7 +23,7 @@ public record PartitionView(
         RemotePart remote,
         boolean tiered,
         LogStart localStart,
-        long disputedStartOffset) {
+        Optional<Dispute> dispute) {
     public enum Role {
         LEADING,
         FOLLOWING,
@@ -62,7 +61,7 @@ public record PartitionView(
                 remote,
                 tiered,
                 localStart,
-                disputedStartOffset);
+                dispute);
     }
 
     /// The leader epoch to tell a consumer that starts at `offset`. It is -1 for an unseen batch, because a wrong one

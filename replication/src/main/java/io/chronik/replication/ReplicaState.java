@@ -7,6 +7,7 @@ import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.apache.kafka.common.TopicIdPartition;
@@ -282,7 +283,7 @@ final class ReplicaState {
                 remote,
                 isTiered(),
                 log.start(),
-                role instanceof Following following ? following.disputedStartOffset() : 0);
+                role instanceof Following following ? following.dispute() : Optional.empty());
     }
 
     Set<HighWatermarkListener> listeners() {

@@ -109,6 +109,7 @@ class FollowingPartitionTest extends OneReplica {
 
         // Then
         assertThat(partition.view().log().endOffset()).isEqualTo(2);
+        assertThat(partition.view().dispute()).contains(new Dispute.End(0));
         int asked = peers.points.size();
         lane.advance(60_000);
         assertThat(peers.points).hasSize(asked);

@@ -23,17 +23,17 @@ class LeaderStartTest extends OneReplica {
         follow(800, -1);
 
         hear(new LogStart(2, 0));
-        assertThat(partition.view().disputedStartOffset()).isZero();
+        assertThat(partition.view().dispute()).isEmpty();
         lane.advance(MAX_LAG_MS);
         hear(new LogStart(2, 0));
 
         assertThat(partition.view().startOffset()).isZero();
-        assertThat(partition.view().disputedStartOffset()).isEqualTo(2);
+        assertThat(partition.view().dispute()).contains(new Dispute.Start(2));
 
         hear(LogStart.confirmed(2));
 
         assertThat(partition.view().startOffset()).isEqualTo(2);
-        assertThat(partition.view().disputedStartOffset()).isZero();
+        assertThat(partition.view().dispute()).isEmpty();
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.chronik.server.scrub;
 import io.chronik.admin.scrub.ScrubRequest;
 import io.chronik.admin.scrub.ScrubStatus;
 import io.chronik.admin.scrub.ScrubStatus.Damage;
+import io.chronik.replication.Dispute;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.repair.RepairStatus;
@@ -98,18 +99,26 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
             findings.add("a scrub cannot read all replicas within chronik.scrub.interval.ms;"
                     + " raise that or chronik.scrub.bytes.per.second");
         cluster.replicas().all().stream()
-                .flatMap(partition -> disputedStart(partition.id(), partition.view()).stream())
+                .flatMap(partition -> dispute(partition.id(), partition.view()).stream())
                 .limit(MAX_FINDINGS)
                 .forEach(findings::add);
         return findings;
     }
 
-    private static Optional<String> disputedStart(TopicIdPartition id, PartitionView view) {
-        if (view.disputedStartOffset() == 0) return Optional.empty();
-        return Optional.of("node " + view.assignment().leader() + " has deleted " + id.topicPartition()
-                + " below offset " + view.disputedStartOffset()
-                + ", which has not expired here and is kept; compare the retention settings of the nodes,"
-                + " or confirm the deletion with kafka-delete-records");
+    private static Optional<String> dispute(TopicIdPartition id, PartitionView view) {
+        return view.dispute()
+                .map(dispute -> "node " + view.assignment().leader()
+                        + switch (dispute) {
+                            case Dispute.Start(long offset) ->
+                                " has deleted " + id.topicPartition() + " below offset " + offset
+                                        + ", which has not expired here and is kept;"
+                                        + " compare the retention settings of the nodes,"
+                                        + " or confirm the deletion with kafka-delete-records";
+                            case Dispute.End(long offset) ->
+                                " lacks committed records of " + id.topicPartition() + " from offset " + offset
+                                        + " on; this node may have their only copy,"
+                                        + " so save its directory of that partition";
+                        });
     }
 
     private static String finding(Damage range) {

@@ -16,6 +16,7 @@ import io.chronik.server.lane.Lanes;
 import io.chronik.server.net.response.SliceRecords;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -60,7 +61,7 @@ class ReadAheadTest {
                 RemotePart.NONE,
                 false,
                 LogStart.confirmed(0),
-                0);
+                Optional.empty());
     }
 
     /// Sends the offsets 0 and 1, and returns the read-ahead of offset 2.
