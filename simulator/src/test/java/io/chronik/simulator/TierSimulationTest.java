@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.tiers.Situation;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,6 +72,17 @@ class TierSimulationTest {
     @Test
     void aFollowerThatDivergedBelowTheLocalStartAcknowledgesNoLostBatch() {
         assertThatNoException().isThrownBy(() -> TierSimulation.run(972));
+    }
+
+    @Test
+    void aReplicaWithLateMetadataDoesNotGiveUpUploadedRecords() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_004_551));
+    }
+
+    @Test
+    void producersSurviveDamageBelowTheLocalStartAndTheLossOfTheirSnapshots() {
+        for (long seed : List.of(1_000_561L, 1_002_772L))
+            assertThatNoException().isThrownBy(() -> TierSimulation.run(seed));
     }
 
     @Test

@@ -44,7 +44,7 @@ final class RangeSearch {
         UNCOMMITTED,
         /// A replica in the ISR runs a release that can only be copied as a whole.
         OLD_RELEASE,
-        /// The log starts here, and all other replicas start later.
+        /// The metadata starts the log later, or it starts here and later on all other replicas.
         DELETED
     }
 
@@ -131,7 +131,11 @@ final class RangeSearch {
         if (!unproven) nextOffset = Math.min(nextOffset, copy.intactOffset());
         boolean lacks = unproven || copy.intactOffset() == RangeCopy.NOWHERE;
         if (lacks && state.isCandidate(node) && fromOffset >= view.highWatermark()) return missed(Reason.UNCOMMITTED);
-        return missed(unproven ? Reason.UNDECIDED : Reason.NO_COPY);
+        // What a tiered replica has deleted is uploaded or expired, and the metadata is about to say which.
+        boolean awaitsMetadata = view.tiered()
+                && copy.startOffset() > fromOffset
+                && fromOffset >= view.remote().endOffset();
+        return missed(unproven || awaitsMetadata ? Reason.UNDECIDED : Reason.NO_COPY);
     }
 
     private Optional<Patch> missed(Reason why) {
@@ -140,13 +144,15 @@ final class RangeSearch {
     }
 
     private CompletableFuture<Result> afterReplicas() {
+        if (fromOffset < view.startOffset())
+            return CompletableFuture.completedFuture(
+                    new Missing(Math.min(toOffset, view.startOffset()), Reason.DELETED));
         long deletedOffset = Math.min(Math.min(lowestStartOffset, toOffset), view.highWatermark());
         // The producer state needs unseen batches for as long as consumers can read them.
         boolean isNeeded = repair.rangeAt(fromOffset).unseen()
                 && view.remote().isServed()
-                && fromOffset >= view.remote().startOffset()
                 && fromOffset < view.remote().endOffset();
-        if (view.startOffset() > fromOffset) deletedOffset = Math.min(deletedOffset, view.startOffset());
+
         if (!isNeeded
                 && state.replicas().size() > 1
                 && fromOffset == view.log().startOffset()
@@ -161,6 +167,7 @@ final class RangeSearch {
                 .get()
                 .tiers()
                 .remoteLog(partition.id().topicId(), partition.id().partition());
+        if (fromOffset < remote.startOffset()) nextOffset = Math.min(nextOffset, remote.startOffset());
         if (fromOffset < remote.startOffset() || fromOffset >= remote.endOffset()) return readAgain();
         try {
             long end = Math.min(toOffset, remote.endOffset());
