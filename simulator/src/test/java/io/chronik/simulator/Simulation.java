@@ -1,11 +1,13 @@
 package io.chronik.simulator;
 
+import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.client.GroupClient;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Runs a cluster for a few virtual seconds under one seed: first with faults, then without, so that it can
@@ -66,6 +68,10 @@ public final class Simulation {
         cluster.transactions().ids().forEach(TransactionalId::stop);
         cluster.time().runUntilMs(quietEndMs + REST_MS - LAST_ANSWERS_MS);
         runUntilAll(cluster, TransactionalId::rests, quietEndMs + MAX_QUIET_MS);
+        // A node may have handed over at the last moment, because its disk stays slow.
+        while (cluster.time().nowMs() < quietEndMs + MAX_QUIET_MS
+                && anyIncompleteIsr(cluster, cluster.topics().count()).isPresent())
+            cluster.time().runUntilMs(cluster.time().nowMs() + REST_MS);
         cluster.groups().askAll();
         cluster.time().runUntilMs(cluster.time().nowMs() + LAST_ANSWERS_MS);
         cluster.groups().checkAllAnswered();
@@ -93,6 +99,19 @@ public final class Simulation {
                 && !cluster.transactions().ids().stream().allMatch(done)) {
             cluster.time().runUntilMs(cluster.time().nowMs() + 100);
         }
+    }
+
+    /// Among the first `count` partitions.
+    static Optional<String> anyIncompleteIsr(Cluster cluster, int count) {
+        for (int index = 0; index < count; index++) {
+            PartitionImage state = cluster.topics().partition(cluster.image(), index);
+            if (!state.hasLeader()
+                    || state.moving()
+                    || state.isr().size() < state.replicas().size()) {
+                return Optional.of(state.toString());
+            }
+        }
+        return Optional.empty();
     }
 
     private static int acked(Cluster cluster) {

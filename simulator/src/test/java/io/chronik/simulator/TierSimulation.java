@@ -1,6 +1,5 @@
 package io.chronik.simulator;
 
-import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;
@@ -58,7 +57,10 @@ public final class TierSimulation {
         cluster.clients().forEach(SimulatedClient::stop);
         cluster.transactions().ids().forEach(TransactionalId::stop);
         runWhile(cluster, "a producer waits", () -> tiers.hasLostRecords() ? Optional.empty() : anyProducer(cluster));
-        runWhile(cluster, "a replica does not catch up", () -> anyIncompleteIsr(cluster));
+        runWhile(
+                cluster,
+                "a replica does not catch up",
+                () -> Simulation.anyIncompleteIsr(cluster, cluster.topics().dataCount()));
         runWhile(cluster, "S8: the copy is not finished", tiers::anyUnfinishedCopy);
         runWhile(cluster, "S8: garbage is not collected", tiers::anyGarbage);
         runWhile(cluster, "S8: the log cannot be read", tiers::anyUnreadReplica);
@@ -70,18 +72,6 @@ public final class TierSimulation {
         if (cluster.clients().stream().anyMatch(SimulatedClient::waits)) return Optional.of("for a batch");
         boolean rests = cluster.transactions().ids().stream().allMatch(TransactionalId::rests);
         return rests ? Optional.empty() : Optional.of("for its transaction");
-    }
-
-    private static Optional<String> anyIncompleteIsr(Cluster cluster) {
-        for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            PartitionImage state = cluster.topics().partition(cluster.image(), index);
-            if (!state.hasLeader()
-                    || state.moving()
-                    || state.isr().size() < state.replicas().size()) {
-                return Optional.of(state.toString());
-            }
-        }
-        return Optional.empty();
     }
 
     private static void runWhile(Cluster cluster, String otherwise, Supplier<Optional<String>> remaining) {

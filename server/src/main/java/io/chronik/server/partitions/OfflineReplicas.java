@@ -51,6 +51,9 @@ final class OfflineReplicas {
         /// The partition's state in the latest metadata image. Empty if it has no replica on this node.
         Optional<PartitionImage> assigned(TopicIdPartition id);
 
+        /// Whether every controller begins a new leader epoch when a follower is lost.
+        boolean fencesLostFollowers();
+
         /// Runs `step` on the workers, after all earlier steps and metadata images.
         void enqueue(Supplier<CompletableFuture<Void>> step);
 
@@ -70,6 +73,9 @@ final class OfflineReplicas {
     private final Registry registry;
     private final Lane lane;
     private final Map<TopicIdPartition, ReplicaLoss> lost = new ConcurrentHashMap<>();
+
+    /// The leader epoch in which a replica was closed. Its last fetch can still bring it into that epoch's ISR.
+    private final Map<TopicIdPartition, Integer> closedEpochs = new ConcurrentHashMap<>();
 
     /// How often an I/O error has kept an unreadable replica closed.
     private final Map<TopicIdPartition, Integer> ioErrors = new ConcurrentHashMap<>();
@@ -100,6 +106,7 @@ final class OfflineReplicas {
 
     /// The replica's log has been opened, so it is online again.
     void remove(TopicIdPartition id) {
+        closedEpochs.remove(id);
         ioErrors.remove(id);
         lost.remove(id);
     }
@@ -200,6 +207,8 @@ final class OfflineReplicas {
             return;
         }
         registry.enqueue(() -> registry.close(partition).thenRun(() -> {
+            if (registry.fencesLostFollowers())
+                closedEpochs.put(partition.id(), partition.view().leaderEpoch());
             closing.remove(partition.id());
             add(partition.id(), loss);
         }));
@@ -226,6 +235,7 @@ final class OfflineReplicas {
     private void forgetMoved() {
         lost.keySet().removeIf(id -> registry.assigned(id).isEmpty());
         ioErrors.keySet().retainAll(lost.keySet());
+        closedEpochs.keySet().removeIf(id -> registry.assigned(id).isEmpty());
     }
 
     private void reportLost(Map<TopicIdPartition, Integer> reliedOn, LossReport to) {
@@ -247,7 +257,9 @@ final class OfflineReplicas {
 
     boolean isReliedOn(TopicIdPartition id, ReplicaLoss loss) {
         return registry.assigned(id)
-                .filter(state -> state.isCandidate(nodeId) || state.leader() == nodeId)
+                .filter(state -> state.isCandidate(nodeId)
+                        || state.leader() == nodeId
+                        || state.leaderEpoch() <= closedEpochs.getOrDefault(id, -1))
                 .filter(state -> loss.goesOffline(nodeId, state))
                 .isPresent();
     }

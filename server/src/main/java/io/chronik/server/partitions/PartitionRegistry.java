@@ -10,6 +10,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
@@ -448,6 +449,11 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         @Override
         public Optional<PartitionImage> assigned(TopicIdPartition id) {
             return PartitionRegistry.this.assigned(id);
+        }
+
+        @Override
+        public boolean fencesLostFollowers() {
+            return ElrPolicy.isEnabled(latest);
         }
 
         @Override

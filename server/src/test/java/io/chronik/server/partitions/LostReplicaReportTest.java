@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -86,6 +87,23 @@ class LostReplicaReportTest {
 
         // Then
         assertThat(image.topic(TOPIC).orElseThrow().partitions().get(1).leader())
+                .isOne();
+    }
+
+    @Test
+    void aLostFollowerOutsideTheIsrEndsTheLeaderEpochOnce() {
+        // Given
+        image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE))
+                .apply(new Command.UpdateIsr(TOPIC, 1, List.of(1), 0, 1));
+
+        // When
+        for (int i = 0; i < 2; i++)
+            new LostReplicaReport(2, () -> 8, controller)
+                    .lost(Map.of(new TopicIdPartition(TOPIC, 1, "orders"), 1))
+                    .join();
+
+        // Then
+        assertThat(image.topic(TOPIC).orElseThrow().partitions().get(1).leaderEpoch())
                 .isOne();
     }
 

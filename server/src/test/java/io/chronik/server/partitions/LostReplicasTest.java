@@ -13,6 +13,7 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
@@ -368,6 +369,24 @@ class LostReplicasTest {
         assertThat(whileItCounts).isEmpty();
         await().until(() -> end(FIRST) == 0);
         assertThat(end(SECOND)).isEqualTo(10);
+    }
+
+    @Test
+    void aFollowerKeepsItsFilesWhileItsLastFetchCanBringItIntoTheIsr() throws Exception {
+        // Given
+        tenRecords(List.of(SELF, 2));
+        assign(List.of(SELF, 2), List.of(2), 2);
+        publish(image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE)));
+        report().get(20, TimeUnit.SECONDS);
+
+        // When
+        life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
+        await().until(() -> !reports.isEmpty() || end(FIRST) == 0);
+
+        // Then
+        assertThat(segment(FIRST)).exists();
+        leaveIsr(2, List.of(2));
+        await().until(() -> end(FIRST) == 0);
     }
 
     @Test

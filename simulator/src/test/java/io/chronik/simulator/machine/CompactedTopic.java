@@ -64,6 +64,10 @@ record CompactedTopic(BadMachine machine, SeededRandom chance) implements Machin
         try {
             machine.cluster()
                     .trace("%s: compaction saves %d bytes", partition.id(), partition.completeCompaction(compaction));
+            // A segment that a failed append has rolled was not published as sealed.
+            machine.cluster()
+                    .oracle()
+                    .onCompacting(INDEX, partition.view().log().cleanEndOffset());
         } catch (LogFailure failure) {
             machine.cluster().trace("%s: %s", partition.id(), failure);
         }

@@ -193,6 +193,14 @@ class AimedMutantsTest {
     static List<Arguments> elections() {
         return List.of(
                 aimed(
+                        mutant(
+                                "a fetch outlives its replica",
+                                "OfflineReplicas",
+                                "closedEpochs.getOrDefault(id, -1)",
+                                "-1"),
+                        "server.partitions.LostReplicasTest",
+                        "aFollowerKeepsItsFilesWhileItsLastFetchCanBringItIntoTheIsr"),
+                aimed(
                         mutant("a trashed replica is believed", "NodeLifecycle", "else if (!clean)", "else if (false)"),
                         ELECTION,
                         "aCrashWhileTheTopicIsInTheTrashCountsToo"),

@@ -30,6 +30,7 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -112,8 +113,10 @@ final class MutantCode extends ClassLoader {
             return false;
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof LinkageError broken) throw broken;
-
             return true;
+        } finally {
+            for (Method tearDown : AnnotationSupport.findAnnotatedMethods(type, AfterEach.class, TOP_DOWN))
+                ReflectionSupport.invokeMethod(tearDown, instance);
         }
     }
 

@@ -55,6 +55,12 @@ final class DurableLog {
         var holder = names().floorEntry(baseOffset);
         if (holder == null) return null;
         List<Batch> batches = batches(holder.getValue());
+        // A flipped base offset below the log start leaves them unsorted.
+        if (mayBeDamaged)
+            return batches.reversed().stream()
+                    .filter(batch -> batch.baseOffset() == baseOffset)
+                    .findFirst()
+                    .orElse(null);
         int low = 0;
         int high = batches.size() - 1;
         while (low <= high) {

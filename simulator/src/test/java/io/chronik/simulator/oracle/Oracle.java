@@ -173,6 +173,7 @@ public final class Oracle {
                 "O9: %s reports %s on a sound disk",
                 replica,
                 view.log().damage());
+        if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
         if (partition.isUnclean) return;
         if (view.leading()) {
             String self = replica.node().id() + "/" + replica.incarnation();
@@ -184,7 +185,7 @@ public final class Oracle {
                     view.leaderEpoch(),
                     other);
         }
-        if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
+
         checkLatest(replica, partition, view);
         partition.startOffset = Math.max(partition.startOffset, view.log().startOffset());
         String process = replica.node().id() + "/" + replica.incarnation();
@@ -392,6 +393,11 @@ public final class Oracle {
                 cluster.topics().minInSync(cluster.image(), partition.index),
                 state.replicas().size() - state.adding().size());
         check(copies >= promised, "O4: %s %s with %d copies instead of %d", batch, why, copies, promised);
+    }
+
+    /// The batch that `log` has at `offset`, or had before it was damaged.
+    public RecordBatch batchAt(int partition, LogView log, long offset) {
+        return of(partition).onBadMachine.at(log, offset).firstBatch();
     }
 
     /// The end of what any leader has declared committed.

@@ -2,20 +2,18 @@ package io.chronik.simulator.tiers;
 
 import static io.chronik.simulator.oracle.Oracle.check;
 
-import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Replica;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import org.apache.kafka.common.record.internal.MemoryRecords;
+import java.util.function.LongFunction;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// What the oracle knows about one partition: its [Twin], its committed copies, and which records may be gone.
 final class PartitionModel {
@@ -89,7 +87,7 @@ final class PartitionModel {
 
     /// After an unclean election the twin keeps what is in the served copy or was in the new leader's log, and
     /// continues with what that leader commits. Returns whether `leader` has restarted its log after the copy.
-    boolean followUnclean(PartitionView leader) {
+    boolean followUnclean(PartitionView leader, LongFunction<RecordBatch> batches) {
         if (!isUnclean() || leader.leaderEpoch() < uncleanEpoch) return false;
         RemoteLog remote = copy().log();
         LogView log = leader.log();
@@ -98,11 +96,7 @@ final class PartitionModel {
         if (!isRewound) twin.truncateTo(commonEnd(log, remote.mode().isServed() ? remote.endOffset() : 0));
         isRewound = true;
         for (long offset; (offset = Math.max(twin.endOffset(), log.startOffset())) < leader.highWatermark(); ) {
-            try (LogSlice slice = log.read(offset, leader.highWatermark(), 1, true)) {
-                twin.add(MemoryRecords.readableRecords(slice.copy()).firstBatch());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            twin.add(batches.apply(offset));
         }
         return restarts;
     }

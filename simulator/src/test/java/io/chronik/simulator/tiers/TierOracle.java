@@ -269,7 +269,10 @@ final class TierOracle implements SimulatedBucket.Listener {
         OfPartition partition = partitions.get(replica.partitionIndex());
         PartitionView view = replica.partition().view();
         partition.model.onLog(replica, view.log());
-        if (view.leading() && partition.model.followUnclean(view)) situations.add(Situation.UNCLEAN_LEADER_BEHIND_COPY);
+        if (view.leading()
+                && partition.model.followUnclean(
+                        view, offset -> cluster.oracle().batchAt(partition.index, view.log(), offset)))
+            situations.add(Situation.UNCLEAN_LEADER_BEHIND_COPY);
         if (partition.model.isUnclean() && !partition.model.isServedBy(replica)) return;
         RemoteLog log = partition.model.copy().log();
         Seen seen = partition.replicas.put(replica.node().id(), new Seen(replica.partition(), view));

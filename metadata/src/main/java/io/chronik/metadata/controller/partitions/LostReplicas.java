@@ -84,7 +84,11 @@ public final class LostReplicas {
         // The node may have counted on another replica. If not, it reports again.
         boolean isLast = before.candidates().equals(List.of(node));
         if (isLast && isOutdated(entry, before)) return Errors.NONE;
-        elections.onLostReplica(node, topic.get(), index, before).ifPresent(election -> batches.add(topicId, election));
+        boolean fences =
+                ElrPolicy.isEnabled(image) && entry.unknownTaggedFields().contains(field(before.partitionEpoch()));
+        elections
+                .onLostReplica(node, topic.get(), index, before, fences)
+                .ifPresent(election -> batches.add(topicId, election));
         return Errors.NONE;
     }
 }

@@ -147,11 +147,13 @@ public final class PartitionElections {
         return node != null && node.mayLead();
     }
 
-    /// A live node has lost one replica, or it is damaged.
-    Optional<Command.Election> onLostReplica(int node, TopicImage topic, int partition, PartitionImage before) {
+    /// A live node has lost one replica, or it is damaged. With `fences`, a new leader epoch makes the
+    /// leader forget what that replica has fetched.
+    Optional<Command.Election> onLostReplica(
+            int node, TopicImage topic, int partition, PartitionImage before, boolean fences) {
         List<Integer> others = without(node, before.isr());
-        if (!before.isCandidate(node) && before.leader() != node) return Optional.empty();
-        return change(topic, partition, before, others, before.elr().without(node), before.leader() == node);
+        if (!fences && !before.isCandidate(node) && before.leader() != node) return Optional.empty();
+        return change(topic, partition, before, others, before.elr().without(node), fences || before.leader() == node);
     }
 
     private List<Command> after(Event event) {
