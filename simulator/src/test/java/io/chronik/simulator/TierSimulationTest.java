@@ -86,6 +86,11 @@ class TierSimulationTest {
     }
 
     @Test
+    void aLeaderIsRepairedFromACandidateThatHasForgottenTheHighWatermark() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_001_813));
+    }
+
+    @Test
     void aSeedRunsTheSameWayEveryTime() {
         for (long seed = 0; seed < 4; seed++)
             assertThat(TierSimulation.run(seed)).isEqualTo(TierSimulation.run(seed));

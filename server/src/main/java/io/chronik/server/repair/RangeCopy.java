@@ -42,4 +42,8 @@ record RangeCopy(long startOffset, long highWatermark, long intactOffset, int pr
         if (problem.isPresent()) throw Errors.CORRUPT_MESSAGE.exception(problem.get());
         return copy;
     }
+
+    RangeCopy committedTo(long offset) {
+        return new RangeCopy(startOffset, Math.max(highWatermark, offset), intactOffset, proofEpoch, batches);
+    }
 }

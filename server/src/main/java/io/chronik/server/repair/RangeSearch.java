@@ -124,7 +124,7 @@ final class RangeSearch {
         lowestStartOffset =
                 Math.min(lowestStartOffset, response.map(RangeCopy::startOffset).orElse(0L));
         if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
-        RangeCopy copy = response.get();
+        RangeCopy copy = hasAllCommitted(node) ? response.get().committedTo(view.highWatermark()) : response.get();
         Patch patch = Patch.of(fromOffset, toOffset, sameness.proven(copy));
         if (!patch.isEmpty()) return Optional.of(patch);
         boolean unproven = copy.intactOffset() <= fromOffset;
@@ -136,6 +136,15 @@ final class RangeSearch {
                 && copy.startOffset() > fromOffset
                 && fromOffset >= view.remote().endOffset();
         return missed(unproven || awaitsMetadata ? Reason.UNDECIDED : Reason.NO_COPY);
+    }
+
+    /// A candidate may never learn the high watermark from a leader that awaits a repair. While some are outside the
+    /// ISR, the leader commits nothing that they lack.
+    private boolean hasAllCommitted(int node) {
+        return view.leading()
+                && view.assignment().hasElr()
+                && view.assignment().partitionEpoch() == state.partitionEpoch()
+                && state.isCandidate(node);
     }
 
     private Optional<Patch> missed(Reason why) {
