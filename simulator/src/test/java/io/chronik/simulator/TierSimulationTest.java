@@ -91,6 +91,11 @@ class TierSimulationTest {
     }
 
     @Test
+    void aFlippedOffsetBetweenTwoDamagedRangesIsNotBelieved() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_002_604));
+    }
+
+    @Test
     void aSeedRunsTheSameWayEveryTime() {
         for (long seed = 0; seed < 4; seed++)
             assertThat(TierSimulation.run(seed)).isEqualTo(TierSimulation.run(seed));

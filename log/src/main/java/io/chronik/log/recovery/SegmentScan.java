@@ -132,10 +132,18 @@ final class SegmentScan {
         while (next >= 0) {
             int end = runEnd(next);
             int later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1);
-            if (later < 0) break;
+            if (later < 0) return isUnconfirmed(next, end) ? -1 : next;
             next = later;
         }
         return next;
+    }
+
+    /// Nothing confirms the base offset of a single batch between invalid regions. It counts as damaged, unless that
+    /// would make it a part of a torn tail.
+    private boolean isUnconfirmed(int from, int end) throws IOException {
+        if (end == scanner.end() || rules.limitOffset == Long.MAX_VALUE || expectedOffset >= rules.unsyncedOffset)
+            return false;
+        return scanner.headerAt(from) && from + scanner.sizeBytes() == end;
     }
 
     private int findAfter(int from) throws IOException {
