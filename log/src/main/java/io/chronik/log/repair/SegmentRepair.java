@@ -70,11 +70,14 @@ public final class SegmentRepair implements AutoCloseable {
     public Patch readAgain(long fromOffset, long toOffset) throws IOException {
         ByteBufferOutputStream found = new ByteBufferOutputStream(BatchHeader.SIZE);
         long from = fromOffset;
+        // The leader epoch of unseen batches at the log's start is known only from those after them.
+        int lastEpoch = log.epochAt(log.seenFrom(toOffset)).orElse(Integer.MAX_VALUE);
         try (BatchCursor again = log.cursor(index)) {
             again.retryDamaged();
             again.seek(from);
             while (again.nextOffset() < toOffset && found.position() < COPY_BYTES && again.nextFrom(from)) {
-                if (again.hole() == null) found.write(again.batch());
+                if (again.hole() == null && BatchHeader.leaderEpoch(again.header(), 0) <= lastEpoch)
+                    found.write(again.batch());
                 else if (found.position() > 0) break;
                 else from = Math.min(toOffset, again.nextOffset());
             }

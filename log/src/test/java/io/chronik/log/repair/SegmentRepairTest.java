@@ -501,6 +501,17 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aSecondReadDoesNotBelieveAFlippedFirstEpoch() throws IOException {
+        Replica own = new Replica(LogSettings.defaults()).filled();
+        own.disk.corrupt(own.logs.segment(0), 12, 1);
+        own.restart();
+
+        try (SegmentRepair repair = own.prepare()) {
+            assertThat(repair.readAgain(0, 2).isEmpty()).isTrue();
+        }
+    }
+
+    @Test
     void aDiskThatReadsAgainNeedsNoOtherCopy() throws IOException {
         // Given
         Replica own = new Replica(LogSettings.defaults()).filled();

@@ -25,6 +25,10 @@ class AimedMutantsTest {
     static List<Arguments> repairs() {
         return List.of(
                 aimed(
+                        mutant("a second read believes any epoch", "SegmentRepair", "<= lastEpoch", ">= 0"),
+                        REPAIR,
+                        "aSecondReadDoesNotBelieveAFlippedFirstEpoch"),
+                aimed(
                         mutant("unseen batches expire", "SegmentedLog", "belowUnseen(removable)", "removable"),
                         REPAIR,
                         "retentionWaitsForTheRepairOfBatchesWhoseAgeIsUnknown"),
