@@ -19,6 +19,7 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     private static final String VERSION = "0";
     private static final String WITH_OWNER = "1";
+    private static final String CLEAN_END_VERSION = "2";
 
     public static OffsetCheckpoints of(LogFiles files) {
         return new OffsetCheckpoints(files.disk(), files.directory());
@@ -37,17 +38,18 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 WITH_OWNER, Long.toString(start.confirmedOffset()), directory.owner(), Long.toString(start.offset()));
     }
 
+    /// Its version tells the cleaner offset from an older release's start offset. All releases read the last line.
     private static List<String> lines(long offset) {
-        return List.of(VERSION, Long.toString(offset));
+        return List.of(CLEAN_END_VERSION, Long.toString(offset));
     }
 
-    /// Empty if the file is missing or damaged, or was written for another partition.
+    /// Empty if the file is missing or damaged, or was written for another partition. An older release's file does
+    /// not name its partition, so no other replica deletes records on its word.
     public Optional<LogStart> readStart() throws IOException {
         List<String> lines = file(START_OFFSET).read().orElse(List.of());
-        boolean isOwn = lines.size() == 4
-                ? directory.isOwnedBy(lines.get(2))
-                : lines.size() == 2 && lines.getFirst().equals(VERSION);
-        return isOwn
+        if (lines.size() == 2 && lines.getFirst().equals(VERSION))
+            return Optional.of(new LogStart(Long.parseLong(lines.getLast()), 0));
+        return lines.size() == 4 && directory.isOwnedBy(lines.get(2))
                 ? Optional.of(new LogStart(Long.parseLong(lines.getLast()), Long.parseLong(lines.get(1))))
                 : Optional.empty();
     }

@@ -20,8 +20,7 @@ public record StartSnapshot(LogFiles files) {
     }
 
     /// `known`, unless this snapshot is newer. Segments below the log start may have gaps.
-    public ProducerSnapshot orElse(ProducerSnapshot known, long endOffset) throws IOException {
-
+    public ProducerSnapshot orElse(ProducerSnapshot known, long endOffset) {
         return read().filter(stored -> known.offset() < stored.offset() && stored.offset() <= endOffset)
                 .orElse(known);
     }
@@ -38,11 +37,16 @@ public record StartSnapshot(LogFiles files) {
 
     /// Call it before the log loses its start, and sync the directory afterwards.
     public void delete() throws IOException {
-        if (read().isPresent()) files.disk().delete(path());
+        if (files.disk().exists(path())) files.disk().delete(path());
     }
 
-    public Optional<ProducerSnapshot> read() throws IOException {
-        return CheckpointFile.readAll(files.disk(), path()).flatMap(ProducerSnapshot::decode);
+    /// Empty if the file is missing, damaged or unreadable.
+    public Optional<ProducerSnapshot> read() {
+        try {
+            return CheckpointFile.readAll(files.disk(), path()).flatMap(ProducerSnapshot::decode);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private Path path() {

@@ -129,7 +129,7 @@ final class CheckpointedState {
     }
 
     Optional<ProducerSnapshot> producersAtStart() {
-        return names.contains(StartSnapshot.FILE) ? ifReadable(new StartSnapshot(files)::read) : Optional.empty();
+        return names.contains(StartSnapshot.FILE) ? new StartSnapshot(files).read() : Optional.empty();
     }
 
     Optional<LeaderEpochHistory> epochs() {

@@ -319,7 +319,7 @@ class SegmentRepairTest {
     }
 
     @Test
-    void aRestartConfirmsNoDeletionButThoseOfAnOlderRelease() throws IOException {
+    void aRestartConfirmsNoDeletionAndNorDoesAFileThatNamesNoPartition() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
         own.log.advanceStartOffset(2);
@@ -334,7 +334,7 @@ class SegmentRepairTest {
                 new CheckpointFile(own.disk, own.logs.directory().resolve(OffsetCheckpoints.START_OFFSET));
         file.write(List.of("0", file.read().orElseThrow().getLast()), CheckpointFile.Sync.BEFORE_RENAME);
         own.restart();
-        assertThat(own.log.start()).isEqualTo(LogStart.confirmed(2 * BATCHES));
+        assertThat(own.log.start()).isEqualTo(new LogStart(2 * BATCHES, 0));
     }
 
     @Test
