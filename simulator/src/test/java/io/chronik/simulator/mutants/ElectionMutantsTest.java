@@ -27,12 +27,7 @@ class ElectionMutantsTest {
                         "before.get().epoch() == process.cleanEpoch()",
                         "true",
                         1_000_006L),
-                mutant(
-                        "the first candidate that returns leads",
-                        "LogComparison",
-                        "Math.min(2, state.candidates().size())",
-                        "1",
-                        1_000_007L),
+                mutant("the first candidate that returns leads", "LogComparison", "Math.min(2, all)", "1", 1_000_007L),
                 mutant(
                         "the shorter log wins",
                         "LogComparison",
@@ -44,7 +39,7 @@ class ElectionMutantsTest {
                         "Elr",
                         "if (!eligible.contains(node)) return this;",
                         "if (true) return this;",
-                        1_000_065L),
+                        1_000_078L),
                 mutant(
                         "a replica that lagged becomes eligible",
                         "PartitionImage",

@@ -41,7 +41,7 @@ class RepairMutantsTest {
                         "SegmentRepair",
                         "else if (to > log.startOffset()) leave(hole, to, out);",
                         "else if (true) {}",
-                        1_000_029L));
+                        1_000_032L));
     }
 
     @ParameterizedTest

@@ -30,7 +30,7 @@ class TrashMutantsTest {
                         "NodeLifecycle",
                         "if (lostData) commands.addAll(",
                         "if (false) commands.addAll(",
-                        12L),
+                        134L),
                 mutant(
                         "a start quarantines trashed topics",
                         "PartitionRegistry",

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /// Every candidate has acknowledged all committed records, but one that had an unclean start may have lost some.
 /// At most one machine is wrong, so the newer log of any two candidates is complete.
 public final class LogComparison {
+    public static final String DURABILITY = "chronik.durability";
+
     private static final Comparator<LogEnd> NEWEST_LAST = Comparator.comparingInt(LogEnd::lastEpoch)
             .thenComparingLong(LogEnd::endOffset)
             .thenComparing(LogEnd::isIntact);
@@ -70,20 +72,19 @@ public final class LogComparison {
                 : Optional.empty();
     }
 
-    /// Without fsync, a power failure takes committed records from sound machines too, so two logs prove nothing.
     private boolean isConfirmed(TopicImage topic, PartitionImage state, List<LogEnd> candidates) {
-        int needed = lacksFsync(topic)
-                ? state.candidates().size()
-                : Math.min(2, state.candidates().size());
-        return candidates.size() >= needed
+        return candidates.size()
+                        >= neededLogs(
+                                state,
+                                configs.topicValue(topic.name(), DURABILITY).orElse(""))
                 || candidates.stream().anyMatch(log -> state.elr().eligible().contains(log.node()));
     }
 
-    private boolean lacksFsync(TopicImage topic) {
-        return configs.topicValue(topic.name(), "chronik.durability")
-                .orElse("")
-                .strip()
-                .equals("page-cache");
+    /// How many candidates must be compared. Without fsync, a power failure takes committed records from sound
+    /// machines too, so two logs prove nothing.
+    public static int neededLogs(PartitionImage state, String durability) {
+        int all = state.candidates().size();
+        return durability.strip().equals("page-cache") ? all : Math.min(2, all);
     }
 
     /// The best candidate. Empty if each lacks records that some replica knows to be committed.

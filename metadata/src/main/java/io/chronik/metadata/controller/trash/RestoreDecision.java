@@ -16,6 +16,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.configs.TieringCheck;
+import io.chronik.metadata.controller.partitions.LogComparison;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.partitions.RestoredPartitions;
 import io.chronik.metadata.memory.MetadataAdmission;
@@ -99,7 +100,7 @@ public final class RestoreDecision {
     private Decision<Restored> decide() {
         checkName();
         SortedMap<String, String> configs = configs();
-        List<PartitionImage> partitions = partitions();
+        List<PartitionImage> partitions = partitions(configs);
         checkRetention(configs);
         new MetadataAdmission(image, settings.memory()).admitTopic(request.name(), partitions, configs, () -> {});
         if (!topic.link().isEmpty()) {
@@ -143,7 +144,7 @@ public final class RestoreDecision {
         return configs;
     }
 
-    private List<PartitionImage> partitions() {
+    private List<PartitionImage> partitions(Map<String, String> configs) {
         RestoredPartitions states = new RestoredPartitions(
                 image, image.trash().deletionsOf(topic.id()).getLast().endEpoch());
         List<PartitionImage> restored = new ArrayList<>();
@@ -162,7 +163,10 @@ public final class RestoreDecision {
                             : states.clean(trashed, inSync));
         }
         if (!lost.isEmpty()) onLost(lost);
-        warnOfLeaderless(restored);
+        warnOfLeaderless(
+                restored,
+                settings.effective(catalog, image)
+                        .valueIf(ConfigResource.Type.TOPIC, configs, LogComparison.DURABILITY));
         warnOfFewerReplicas(restored);
         return restored;
     }
@@ -182,7 +186,7 @@ public final class RestoreDecision {
         warnings.add(cause + " Some or all records are missing there.");
     }
 
-    private void warnOfLeaderless(List<PartitionImage> restored) {
+    private void warnOfLeaderless(List<PartitionImage> restored, String durability) {
         List<Integer> leaderless = new ArrayList<>();
         SortedSet<Integer> down = new TreeSet<>();
         for (int index = 0; index < restored.size(); index++) {
@@ -190,7 +194,8 @@ public final class RestoreDecision {
             List<Integer> absent = candidates.stream()
                     .filter(node -> image.node(node).filter(NodeImage::mayLead).isEmpty())
                     .toList();
-            boolean comparesLogs = absent.isEmpty() || candidates.size() - absent.size() > 1;
+            boolean comparesLogs =
+                    candidates.size() - absent.size() >= LogComparison.neededLogs(restored.get(index), durability);
             if (restored.get(index).hasLeader() || comparesLogs) continue;
             leaderless.add(index);
             down.addAll(absent);
