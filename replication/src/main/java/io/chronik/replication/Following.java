@@ -62,6 +62,10 @@ final class Following implements ReplicaRole {
         return state == State.STUCK ? Optional.of(new Dispute.End(commonEndOffset)) : leaderStart.dispute();
     }
 
+    long leaderStartOffset() {
+        return leaderStart.reportedOffset();
+    }
+
     private void become(State next) {
         state = next;
         pendingFetchId = NO_FETCH;
@@ -160,11 +164,12 @@ final class Following implements ReplicaRole {
     }
 
     private void onRecords(FetchResult.Records fetched) {
+        // Before the append, which fails on the full disk that retention must free.
+        leaderStart.onReported(fetched.leaderStart());
         restartIfLeaderStartsAtEnd(fetched);
         switch (replica.log.appendAsFollower(fetched.records(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
                 leaderHighWatermark = fetched.leaderHighWatermark();
-                leaderStart.onReported(fetched.leaderStart());
                 syncThenFetch();
             }
             case FollowerAppend.Rejected(String why) -> {

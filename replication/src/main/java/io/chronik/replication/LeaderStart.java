@@ -31,6 +31,10 @@ final class LeaderStart {
         reported = start;
     }
 
+    long reportedOffset() {
+        return reported.offset();
+    }
+
     Optional<Dispute> dispute() {
         return isDisputed ? Optional.of(new Dispute.Start(reported.offset())) : Optional.empty();
     }

@@ -471,7 +471,7 @@ public final class Partition {
     public long deleteOldSegments(long keptOffset) {
         if (replica.isClosed() || replica.assignment().equals(Assignment.NONE)) return 0;
         replica.adoptRemoteStart();
-        long limitOffset = Math.min(replica.highWatermark(), keptOffset);
+        long limitOffset = Math.min(replica.expirableEndOffset(), keptOffset);
         long freed = replica.log.deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;

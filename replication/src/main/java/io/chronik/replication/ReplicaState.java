@@ -111,6 +111,15 @@ final class ReplicaState {
                 .orElse(highWatermark);
     }
 
+    /// How far this node's retention may go. Only the leader decides alone: a follower that is in sync must have
+    /// all that the leader serves, whatever its own settings say.
+    long expirableEndOffset() {
+        if (role instanceof Leading || assignment.replicas().size() == 1) return highWatermark;
+        long offset = Math.max(log.start().offset(), remote.isServed() ? remote.endOffset() : 0);
+        if (role instanceof Following following) offset = Math.max(offset, following.leaderStartOffset());
+        return Math.min(highWatermark, offset);
+    }
+
     ReplicaRole role() {
         return role;
     }

@@ -71,6 +71,19 @@ class LeaderStartTest extends OneReplica {
     }
 
     @Test
+    void aFollowerWithTooShortARetentionKeepsWhatItsLeaderHas() {
+        follow(1, -1);
+        hear(LogStart.confirmed(0));
+
+        assertThat(partition.deleteOldSegments()).isZero();
+        assertThat(partition.view().startOffset()).isZero();
+
+        hear(new LogStart(4, 0));
+
+        assertThat(partition.deleteOldSegments()).isEqualTo(4L * BATCH_BYTES);
+    }
+
+    @Test
     void anEmptyReplicaConfirmsNothing() {
         partition.assign(led(OTHER, 1, 1, OTHER));
 

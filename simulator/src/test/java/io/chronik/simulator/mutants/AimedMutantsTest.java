@@ -177,6 +177,14 @@ class AimedMutantsTest {
                         START,
                         "aLeaderThatHasDeletedEverythingEmptiesNoFollower"),
                 aimed(
+                        mutant(
+                                "a follower applies retention alone",
+                                "replication/Partition",
+                                "expirableEndOffset()",
+                                "highWatermark()"),
+                        START,
+                        "aFollowerWithTooShortARetentionKeepsWhatItsLeaderHas"),
+                aimed(
                         mutant("a new replica vouches for its start", "LeaderStart", " && deletes", ""),
                         START,
                         "anEmptyReplicaConfirmsNothing"),
@@ -191,7 +199,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant("a restart confirms the start", "OffsetCheckpoints", "lines.get(1)", "lines.getLast()"),
                         REPAIR,
-                        "aRestartConfirmsNoDeletionButThoseOfAnOlderRelease"));
+                        "aRestartConfirmsNoDeletionAndNorDoesAFileThatNamesNoPartition"));
     }
 
     static List<Arguments> elections() {
@@ -213,7 +221,7 @@ class AimedMutantsTest {
                         "server.partitions.LostReplicaReportTest",
                         "aReplicaThatHasBecomeTheLastInSyncDecidesAgain"),
                 aimed(
-                        mutant("two logs without fsync are believed", "LogComparison", "lacksFsync(topic)", "false"),
+                        mutant("two logs without fsync are believed", "LogComparison", "? all :", "? 2 :"),
                         ELECTION,
                         "withoutFsyncTheCandidateThatKeptItsPowerIsWaitedFor"),
                 aimed(

@@ -74,7 +74,6 @@ final class Mutants {
                         "Following",
                         "return state == State.FETCHING && fetched.fetchId() == pendingFetchId;",
                         "return fetched.fetchId() > 0;",
-                        13L,
                         14L),
                 mutant(
                         "committed with too few in sync",
