@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///   batch.
 /// - A source can replace records only in a new leader epoch. A response that starts in an epoch that has not been
 ///   seen is appended only after an [EndCheck], and so is the first one after any interruption.
-/// - An offset is skipped only if the source shows that it has no batch there.
+/// - An offset is skipped only if the source returns a later batch for it, or its log starts above it. An empty
+///   response shows nothing: the source may be throttling, or waiting for its disk or its object store.
 public final class PartitionMirror {
     /// A deposed leader of the source can report an old end offset for a moment.
     private static final long TRUNCATION_CONFIRMED_MS = 3_000;
@@ -37,7 +38,7 @@ public final class PartitionMirror {
     /// A response can be corrupt once, if the source's replica truncates its log while it sends.
     private static final int CORRUPT_RESPONSES = 3;
 
-    private static final int EMPTY_RESPONSES = 3;
+    private static final long WITHHELD_REPORT_MS = 10_000;
     private static final long RETRY_MS = 100;
     private static final long STORAGE_RETRY_MS = 1_000;
     private static final long COMMIT_WAIT_MS = 5;
@@ -62,7 +63,7 @@ public final class PartitionMirror {
 
     private long shortSinceMs = NEVER;
     private int corruptResponses;
-    private int emptyResponses;
+    private long withheldSinceMs = NEVER;
     private volatile Source source = new Source(-1, -1);
     private volatile long lastTimestampMs = -1;
     private volatile boolean verified;
@@ -97,7 +98,7 @@ public final class PartitionMirror {
     }
 
     private MirrorStep fetch(long offset) {
-        if (offset != fetchOffset) emptyResponses = 0;
+        
         fetchOffset = offset;
         return new MirrorStep.Fetch(offset);
     }
@@ -126,7 +127,7 @@ public final class PartitionMirror {
         Optional<MirrorFailure> problem;
         try {
             problem = read(fetched);
-            readProblem = null;
+            readProblem = withheld(fetched);
         } catch (LogFailure | LogDamaged unreadable) {
             readProblem = String.valueOf(unreadable.getMessage());
             return new MirrorStep.Wait(STORAGE_RETRY_MS);
@@ -148,14 +149,16 @@ public final class PartitionMirror {
         ByteBuffer batches = SourceBatches.from(complete, fetchOffset);
         long endOffset = batches.hasRemaining()
                 ? BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1
-                : endOfEmpty(fetched);
+                : fetchOffset;
         int knownEpoch = sourceEpoch;
         sourceEpoch = Math.max(sourceEpoch, SourceBatches.lastEpoch(batches));
         if (scan != null) {
             noteLastTimestamp(batches);
             return scan.onRead(batches, endOffset, log());
         }
-        boolean hasCopied = log().startOffset() < log().endOffset();
+        // The first batch may begin below the log start offset, so the gap before it is not known yet.
+if (!batches.hasRemaining() && fetchOffset > log().endOffset() && fetchOffset < fetched.highWatermark()) return Optional.empty();
+boolean hasCopied = log().startOffset() < log().endOffset();
         if (hasCopied && batches.hasRemaining() && BatchHeader.leaderEpoch(batches, 0) > knownEpoch) {
             verified = false;
             return Optional.empty();
@@ -163,16 +166,13 @@ public final class PartitionMirror {
         return copy(batches, endOffset);
     }
 
-    /// How far an empty response shows the source to have no batches. Compaction can remove the last batches of a
-    /// log. A response can also be empty because of a limit, and skipping offsets then would lose records, so every
-    /// sign has to agree.
-    private long endOfEmpty(SourceFetch fetched) {
-        boolean looksLikeGap = fetched.exhaustive()
-                && fetched.highWatermark() > fetchOffset
-                && (scan != null || partition.isCompacted());
-        emptyResponses = looksLikeGap ? emptyResponses + 1 : 0;
-        return emptyResponses >= EMPTY_RESPONSES ? fetched.highWatermark() : fetchOffset;
-    }
+    /// Reports a source that keeps returning no records below its end.
+ private @Nullable String withheld(SourceFetch fetched) {
+ long nowMs = partition.lane().nowMs();
+ if (fetched.records().sizeInBytes() > 0 || fetched.highWatermark() <= fetchOffset) withheldSinceMs = NEVER;
+ else if (withheldSinceMs == NEVER && fetched.exhaustive()) withheldSinceMs = nowMs;
+ if (withheldSinceMs == NEVER || nowMs - withheldSinceMs < WITHHELD_REPORT_MS) return null;
+ return "the source returns no records from offset " + fetchOffset + " on, although its log goes on; check its" + " tiered storage, or produce a record there if compaction has removed the end of the log"; }
 
     private Optional<MirrorFailure> copy(ByteBuffer batches, long endOffset) {
         attached |= fetchOffset == log().endOffset();
@@ -190,7 +190,8 @@ public final class PartitionMirror {
         return problem;
     }
 
-    /// Copies a batch that begins below the mirror's end, if its first records are the ones that the mirror has.
+    /// Copies a batch that begins below the mirror's end, if its first records are the ones that the mirror has,
+    /// or have been deleted at the source.
     private Optional<MirrorFailure> copyRest(ByteBuffer batch) {
         long offset = BatchHeader.baseOffset(batch, 0);
         long endOffset = BatchHeader.lastOffset(batch, 0) + 1;
@@ -198,7 +199,8 @@ public final class PartitionMirror {
         BatchComparison.Verdict verdict = BatchComparison.compare(batch, log());
         if (verdict == BatchComparison.Verdict.CORRUPT) return Optional.of(corrupt);
         if (GapBatch.isAt(batch, 0)) return copy(batch.slice(0, 0), endOffset);
-        if (verdict != BatchComparison.Verdict.SAME) {
+        boolean isDeleted = verdict == BatchComparison.Verdict.UNKNOWN && source.startOffset >= log().endOffset();
+if (verdict != BatchComparison.Verdict.SAME && !isDeleted) {
             return Optional.of(MirrorFailure.diverged(offset, log().endOffset()));
         }
         ByteBuffer rest;
@@ -260,7 +262,6 @@ public final class PartitionMirror {
     public MirrorStep onInterrupted() {
         verified = false;
         scan = null;
-        emptyResponses = 0;
         shortSinceMs = NEVER;
         return next();
     }
@@ -304,7 +305,7 @@ public final class PartitionMirror {
                 MirrorProgress.openIn(view.log()));
     }
 
-    /// A local fault, such as a full disk, after which the mirror keeps retrying. Any thread.
+    /// A fault, such as a full disk, after which the mirror keeps retrying. Any thread.
     public Optional<String> problem() {
         return writer.storageProblem().or(() -> Optional.ofNullable(readProblem));
     }

@@ -135,7 +135,6 @@ final class SourceLog {
             if (firstBytes == 0) firstBytes = bytes.position();
         }
         bytes.flip().limit(Math.min(bytes.limit(), Math.max(firstBytes, maxBytes)));
-        boolean exhaustive = maxBytes > 0 && !bytes.hasRemaining();
-        return new SourceFetch(offset, MemoryRecords.readableRecords(bytes), endOffset, startOffset, exhaustive);
+                return new SourceFetch(offset, MemoryRecords.readableRecords(bytes), endOffset, startOffset, !bytes.hasRemaining());
     }
 }

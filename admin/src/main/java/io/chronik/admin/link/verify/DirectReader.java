@@ -1,5 +1,6 @@
 package io.chronik.admin.link.verify;
 
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import static java.util.Objects.requireNonNullElse;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
@@ -45,6 +46,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
     private static final int FETCH_BYTES = 4 << 20;
+ /// For records that a broker must load first.
+ private static final int LOAD_WAIT_MS = 2_000;
     /// Long enough for Kafka to replace a leader that was killed.
     private static final Duration RETRY_TIME = Duration.ofSeconds(15);
 
@@ -165,9 +168,9 @@ public final class DirectReader implements ClusterReader {
     /// Both isolation levels return the same batches. Only `read_committed` says which of them are aborted, and only
     /// `read_uncommitted` returns those above the last stable offset.
     private Chunk readOnce(TopicPartition partition, long from, long end) {
-        PartitionData fetched = fetch(partition, from, READ_COMMITTED);
-        boolean isStable = from < fetched.lastStableOffset() && FetchResponse.recordsSize(fetched) > 0;
-        if (!isStable) fetched = fetch(partition, from, READ_UNCOMMITTED);
+        PartitionData fetched = fetch(partition, from, READ_COMMITTED, 0);
+boolean isStable = from < fetched.lastStableOffset();
+if (!isStable || FetchResponse.recordsSize(fetched) == 0) fetched = fetch(partition, from, isStable ? READ_COMMITTED : READ_UNCOMMITTED, LOAD_WAIT_MS);
         if (fetched.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
             long start =
                     AdminResults.resultFor(partition, new Offsets(admin, READ_UNCOMMITTED).starts(List.of(partition)));
@@ -180,12 +183,15 @@ public final class DirectReader implements ClusterReader {
                 (MemoryRecords) FetchResponse.recordsOrFail(fetched),
                 requireNonNullElse(fetched.abortedTransactions(), List.of()),
                 fetched.logStartOffset());
-        return BatchDigester.digest(batches, isStable, from, end);
+        if (!batches.batches().batches().iterator().hasNext()) {
+String problem = partition + " returns no records from offset " + from + " on, although its log goes on";
+throw new Failure(problem, new OffsetNotAvailableException(problem)); }
+return BatchDigester.digest(batches, isStable, from, end);
     }
 
-    private PartitionData fetch(TopicPartition partition, long from, IsolationLevel isolation) {
+    private PartitionData fetch(TopicPartition partition, long from, IsolationLevel isolation, int waitMs) {
         var wanted = new FetchRequest.PartitionData(Uuid.ZERO_UUID, from, -1, FETCH_BYTES, Optional.empty());
-        var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, Map.of(partition, wanted))
+        var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, waitMs, 1, Map.of(partition, wanted))
                 .isolationLevel(isolation)
                 .setMaxBytes(FETCH_BYTES);
         FetchResponseData response = fetcher.send(leader(partition), request).data();
