@@ -1,5 +1,9 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.link.CopiedOffset;
+import java.util.Map;
+import java.util.Comparator;
+import java.util.ArrayList;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync;
 import io.chronik.metadata.link.Mirror;
@@ -10,7 +14,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// Changes to cluster links and their mirror topics. All require [MetadataVersions#OPERATIONS].
+/// Changes to cluster links and their mirror topics. All require at least [MetadataVersions#OPERATIONS].
 public sealed interface LinkCommand extends Command {
     /// Creates a link, or replaces its definition.
     record SetLink(Link link) implements LinkCommand {}
@@ -40,7 +44,21 @@ public sealed interface LinkCommand extends Command {
         }
     }
 
-    /// Records all quota values that a link has set for `entity`.
+    /// Records or [forgets][CopiedOffset#FORGOTTEN] copied offsets, by partition.
+record TrackLinkOffsets(String link, String group, String topic, SortedMap<Integer, CopiedOffset> offsets) implements LinkCommand {
+ private static final int MAX_PARTITIONS = 500;
+
+ public TrackLinkOffsets { offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets)); }
+
+ /// The commands for all of `offsets`, in an order that depends only on their content.
+ public static List<Command> of(String link, Map<CopiedOffset.Key, CopiedOffset> offsets) {
+ SortedMap<CopiedOffset.Key, SortedMap<Integer, CopiedOffset>> parts = new TreeMap<>(Comparator.comparing(CopiedOffset.Key::group).thenComparing(CopiedOffset.Key::topic).thenComparingInt(CopiedOffset.Key::partition));
+ offsets.forEach((key, offset) -> parts.computeIfAbsent(new CopiedOffset.Key(key.group(), key.topic(), key.partition() / MAX_PARTITIONS), _ -> new TreeMap<>()).put(key.partition(), offset));
+ List<Command> commands = new ArrayList<>();
+ parts.forEach((key, part) -> commands.add(new TrackLinkOffsets(link, key.group(), key.topic(), part)));
+ return commands; } }
+
+/// Records all quota values that a link has set for `entity`.
     record TrackLinkQuotas(String link, ClientQuotaEntity entity, SortedMap<String, Double> values)
             implements LinkCommand {
         public TrackLinkQuotas {

@@ -22,7 +22,8 @@ final class LinkSnapshot {
                         sync.acls().stream().sorted(SecuritySnapshot.BY_CONTENT).toList(),
                         acls -> new LinkCommand.TrackLinkAcls(link, acls))
                 .forEach(out);
-        sync.quotas().keySet().stream()
+        LinkCommand.TrackLinkOffsets.of(link, sync.offsets()).forEach(out);
+sync.quotas().keySet().stream()
                 .sorted(Comparator.comparing(SecuritySnapshot::order))
                 .map(entity -> new LinkCommand.TrackLinkQuotas(link, entity, new TreeMap<>(sync.quotasOf(entity))))
                 .forEach(out);

@@ -55,7 +55,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
-            case LinkCommand _, TrashCommand _ -> OPERATIONS;
+            case LinkCommand.TrackLinkOffsets _ -> FAULT_TOLERANCE;
+case LinkCommand _, TrashCommand _ -> OPERATIONS;
             case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;
             default -> FIRST;
         };

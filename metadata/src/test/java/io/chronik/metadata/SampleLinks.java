@@ -1,5 +1,7 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.link.CopiedOffset;
+import java.util.Optional;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
@@ -51,7 +53,8 @@ public final class SampleLinks {
                         "old",
                         new ClientQuotaEntity(Map.of("user", "alice")),
                         new TreeMap<>(Map.of("producer_byte_rate", 1024.0))),
-                new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
+                new LinkCommand.TrackLinkOffsets("old", "billing", "orders", new TreeMap<>(Map.of(0, new CopiedOffset(9, 5, false), 1, CopiedOffset.FORGOTTEN))),
+new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Failed("The source was truncated."))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(true))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(

@@ -1,6 +1,7 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.links.supervisor.OffsetCopy.Agreement;
+import io.chronik.metadata.link.CopiedOffset;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
@@ -25,10 +26,10 @@ final class GroupOffsetSync {
     /// Where the source's records end in a partition here.
     record End(long offset, boolean isPromoted) {}
 
-    private record GroupPartition(String group, TopicPartition partition) {}
+    
 
     private final LocalGroups local;
-    private final Map<GroupPartition, Agreement> agreements = new HashMap<>();
+    private final CopiedOffsets copied = new CopiedOffsets();
 
     GroupOffsetSync(LocalGroups local) {
         this.local = local;
@@ -38,7 +39,7 @@ final class GroupOffsetSync {
     ///
     /// @throws io.chronik.links.survey.SourceProblem if the source's offsets cannot be read
     /// @throws io.chronik.admin.Failure if those of this cluster cannot be read or written
-    List<Problem> copy(SourceConnection source, Map<TopicPartition, End> ends) {
+    List<Problem> copy(SourceConnection source, LinkDecisions decisions, Map<TopicPartition, End> ends) {
         if (ends.isEmpty()) return List.of();
         SourceGroups reader = new SourceGroups(source);
         List<String> groups = reader.consumerGroups();
@@ -47,8 +48,9 @@ final class GroupOffsetSync {
         List<String> denied =
                 groups.stream().filter(group -> !offsets.containsKey(group)).toList();
         if (!denied.isEmpty()) problems.add(ofGroups(denied, SourceGroups.UNREADABLE));
-        agreements.keySet().removeIf(known -> !offsets.containsKey(known.group()));
-        SortedSet<String> behind = commit(clamped(offsets, ends), ends);
+        ClusterImage image = decisions.cluster().metadata().image();
+copied.load(decisions).keySet().removeIf(known -> !offsets.containsKey(known.group()) || image.topic(known.topic()).isEmpty());
+        SortedSet<String> behind = commit(decisions, clamped(offsets, ends), ends);
         if (!behind.isEmpty()) {
             problems.add(ofGroups(
                     behind,
@@ -102,24 +104,24 @@ final class GroupOffsetSync {
     }
 
     /// Returns the groups that keep an offset below the source's.
-    private SortedSet<String> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> targets, Map<TopicPartition, End> ends) {
+    private SortedSet<String> commit(LinkDecisions decisions, Map<String, Map<TopicPartition, OffsetAndMetadata>> targets, Map<TopicPartition, End> ends) {
         SortedSet<String> behind = new TreeSet<>();
         if (targets.isEmpty()) return behind;
         Map<String, Usage> usage = local.usage();
         var present = local.offsets(targets.keySet());
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
-        Map<GroupPartition, Agreement> committing = new HashMap<>();
+        Map<CopiedOffset.Key, CopiedOffset> agreements = copied.load(decisions);
         targets.forEach((group, ofGroup) -> ofGroup.forEach((partition, target) -> {
-            GroupPartition key = new GroupPartition(group, partition);
+            var key = new CopiedOffset.Key(group, partition.topic(), partition.partition());
             OffsetAndMetadata here = present.getOrDefault(group, Map.of()).get(partition);
-            Agreement next = new Agreement(target.offset(), usage.getOrDefault(group, Usage.NEVER));
+            Usage used = usage.getOrDefault(group, Usage.NEVER);
+var next = new CopiedOffset(target.offset(), (here == null ? target : here).offset(), used == Usage.EARLIER);
             boolean isPromoted = Objects.requireNonNull(ends.get(partition)).isPromoted();
-            if (next.usage() == Usage.NOW) agreements.remove(key);
-            switch (OffsetCopy.decide(target.offset(), here, agreements.get(key), next.usage(), isPromoted)) {
+            if (used == Usage.NOW) agreements.remove(key);
+            switch (OffsetCopy.decide(target.offset(), here, agreements.get(key), used, isPromoted)) {
                 case COMMIT -> {
                     commits.computeIfAbsent(group, _ -> new HashMap<>()).put(partition, target);
-                    committing.put(key, next);
+                    agreements.put(key, next);
                 }
                 case IN_SYNC -> agreements.put(key, next);
                 case KEEP -> {
@@ -127,10 +129,7 @@ final class GroupOffsetSync {
                 }
             }
         }));
-        // Forgotten until the commit has succeeded, because one that fails may still take effect.
-        agreements.keySet().removeAll(committing.keySet());
-        local.commit(commits);
-        agreements.putAll(committing);
+        copied.store(decisions); local.commit(commits);
         return behind;
     }
 

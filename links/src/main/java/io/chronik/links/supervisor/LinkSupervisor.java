@@ -57,7 +57,8 @@ final class LinkSupervisor implements AutoCloseable {
     /// Does what is due for `link`, and returns when there is more to do unless the link changes. Blocks.
     Countdown work(Link link) {
         LinkDecisions decisions = new LinkDecisions(cluster, link);
-        if (!link.equals(followed)) {
+        if (followed == null) problems.set(Job.GROWTH, SourceGrowth.among(cluster.metadata().image().links().syncOf(link.name()).problems()));
+if (!link.equals(followed)) {
             followed = link;
             roundsSinceFull = 0;
             nextRound = Countdown.ofMs(0);

@@ -1,5 +1,6 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.metadata.link.CopiedOffset;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -19,20 +20,18 @@ enum OffsetCopy {
         NOW
     }
 
-    /// An offset at which both sides agreed, and the group's usage at that time.
-    record Agreement(long offset, Usage usage) {}
 
     /// @param target the source's offset, but not beyond the end of what is mirrored
     /// @param local the offset here, if there is one
-    /// @param last null after a failover of the controller
+    /// @param last null if the link does not remember copying it
     /// @param isPromoted whether applications are expected to use the topic here
     static OffsetCopy decide(
-            long target, @Nullable OffsetAndMetadata local, @Nullable Agreement last, Usage usage, boolean isPromoted) {
+            long target, @Nullable OffsetAndMetadata local, @Nullable CopiedOffset last, Usage usage, boolean isPromoted) {
         if (usage == Usage.NOW) return KEEP;
         if (local == null) return isPromoted ? KEEP : COMMIT;
         // Consumers commit with a leader epoch, and a link never does.
         if (local.leaderEpoch().isPresent()) return KEEP;
-        boolean isUntouched = new Agreement(local.offset(), usage).equals(last);
+        boolean isUntouched = last != null && last.matches(local.offset(), usage == Usage.EARLIER);
         if (usage == Usage.EARLIER && !isUntouched) return KEEP;
         if (local.offset() == target) return IN_SYNC;
         if (last != null) return isUntouched ? COMMIT : KEEP;

@@ -105,7 +105,7 @@ final class PromotionCompleter {
         Optional<String> group = groups.groupInTransaction(source, ends.keySet());
         if (group.isPresent())
             return List.of(Problem.ofLink("the group " + group.get() + " has offsets in an open transaction"));
-        problems.set(Job.GROUPS, groups.copy(source, ends));
+        problems.set(Job.GROUPS, groups.copy(source, decisions, ends));
         problems.set(Job.PROMOTION, groups.activeAtSource(source, ends.keySet()));
         return List.of();
     }
@@ -127,7 +127,7 @@ final class PromotionCompleter {
             cutovers.replaceAll((mirror, known) ->
                     SourceFollower.isSameTopic(mirror, topics) ? known : cutovers(settled.of(mirror), List.of()));
             if (decisions.link().synced().contains(Link.Synced.GROUPS))
-                problems.set(Job.GROUPS, groups.copy(source, SourceFollower.ends(same, settled)));
+                problems.set(Job.GROUPS, groups.copy(source, decisions, SourceFollower.ends(same, settled)));
             for (Mirror mirror : same) {
                 SourceTopic topic = Objects.requireNonNull(topics.get(mirror.topic()));
                 cutovers.computeIfPresent(mirror, (_, known) -> withMissingPartitions(known, source, topic));

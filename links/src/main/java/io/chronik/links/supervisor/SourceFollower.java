@@ -73,7 +73,7 @@ final class SourceFollower {
         sync(decisions, Link.Synced.GROUPS, Job.GROUPS, "Group offsets", () -> {
             var rows =
                     progress.read(followed.stream().filter(Mirror::isReadOnly).toList());
-            return groups.copy(source, ends(followed, rows));
+            return groups.copy(source, decisions, ends(followed, rows));
         });
         if (full && isActive) followSecurity(source, decisions);
         if (full)

@@ -18,7 +18,12 @@ import org.apache.kafka.common.TopicPartition;
 
 /// Finds the records that the source has received for promoted topics, which means that a producer was left behind.
 final class SourceGrowth {
-    private SourceGrowth() {}
+    private static final String GROWN = "The source has grown since ";
+
+private SourceGrowth() {}
+
+/// What an earlier controller has found. The source may no longer be there to ask.
+static List<Problem> among(List<Problem> stored) { return stored.stream().filter(problem -> problem.text().startsWith(GROWN)).toList(); }
 
     /// Blocks. `topics` must have the source topic of each of `mirrors`. Empty if a leader at the source is
     /// unavailable, which is no reason to stop following the rest.
@@ -44,7 +49,7 @@ final class SourceGrowth {
             boolean wasCompared = state.partitions().stream().allMatch(cutover -> cutover.lostRecords() >= 0);
             problems.add(new Problem(
                     mirror.topic(),
-                    "The source has grown since " + (wasCompared ? "the promotion" : "it last responded")
+                    GROWN + (wasCompared ? "the promotion" : "it last responded")
                             + ", and these records are not in this cluster: " + Names.some(grown)
                             + ". Move the remaining producers here."));
         }

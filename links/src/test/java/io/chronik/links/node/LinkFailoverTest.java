@@ -54,8 +54,14 @@ class LinkFailoverTest {
                 assertThatThrownBy(() -> links.pause("dr", List.of("typo"))).hasMessageContaining("matches 'typo'");
                 eventually(() -> assertThat(target.endOffset("early")).isEqualTo(3));
 
-                // When
-                target.stop(controller);
+                source.commit("rewound", "early", new OffsetAndMetadata(3));
+eventually(() -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(3)));
+
+// When
+links.pause("dr", List.of());
+target.stop(controller);
+source.commit("rewound", "early", new OffsetAndMetadata(1));
+eventually(() -> links.resume("dr", List.of()));
                 source.createTopic("late", 1, Map.of());
                 source.produce("late", 5);
                 source.commit("group", "late", new OffsetAndMetadata(4));
@@ -63,7 +69,8 @@ class LinkFailoverTest {
                 // Then
                 eventually(() -> assertThat(target.committed("group", "late")).isEqualTo(new OffsetAndMetadata(4)));
                 eventually(() -> assertThat(target.endOffset("late")).isEqualTo(5));
-                aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
+                eventually(() -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(1)));
+aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
 
                 source.stop(source.nodes().getFirst());
                 Promotion forced = links.promote("dr", List.of("late"), true);

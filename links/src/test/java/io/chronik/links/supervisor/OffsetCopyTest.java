@@ -1,8 +1,8 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.metadata.link.CopiedOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.links.supervisor.OffsetCopy.Agreement;
 import io.chronik.links.supervisor.OffsetCopy.Usage;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -20,9 +20,9 @@ class OffsetCopyTest {
             the source is reset,                       2,      5,     5,      NEVER,   false,    COMMIT
             a newer commit here,                       6,      8,     5,      NEVER,   false,    KEEP
             a reset here,                              9,      1,     5,      NEVER,   false,    KEEP
-            forwards after a failover,                 9,      5,      ,      NEVER,   false,    COMMIT
-            never backwards after a failover,          2,      5,      ,      NEVER,   false,    KEEP
-            agreement is noticed after a failover,     5,      5,      ,      NEVER,   false,    IN_SYNC
+            forwards without a record,                 9,      5,      ,      NEVER,   false,    COMMIT
+            never backwards without a record,          2,      5,      ,      NEVER,   false,    KEEP
+            agreement is noticed without a record,     5,      5,      ,      NEVER,   false,    IN_SYNC
             a consumer drains the source late,         9,      5,     5,      NEVER,   true,     COMMIT
             a group was deleted after the promotion,   9,       ,     5,      NEVER,   true,     KEEP
             an offset of unknown origin when promoted, 9,      5,      ,      NEVER,   true,     KEEP
@@ -40,7 +40,7 @@ class OffsetCopyTest {
             boolean promoted,
             OffsetCopy expected) {
         OffsetAndMetadata here = local == null ? null : new OffsetAndMetadata(local);
-        Agreement last = agreed == null ? null : new Agreement(agreed, usage);
+        CopiedOffset last = agreed == null ? null : new CopiedOffset(agreed, agreed, usage == Usage.EARLIER);
 
         assertThat(OffsetCopy.decide(target, here, last, usage, promoted))
                 .as(name)
@@ -49,7 +49,7 @@ class OffsetCopyTest {
 
     @Test
     void aGroupThatHasJoinedOrCommittedHereKeepsEvenAnUnchangedOffset() {
-        Agreement last = new Agreement(5, Usage.NEVER);
+        CopiedOffset last = new CopiedOffset(5, 5, false);
         OffsetAndMetadata ofConsumer = new OffsetAndMetadata(5, Optional.of(0), "");
 
         assertThat(OffsetCopy.decide(9, new OffsetAndMetadata(5), last, Usage.EARLIER, false))

@@ -1,5 +1,7 @@
 package io.chronik.metadata.codec;
 
+import io.chronik.metadata.link.CopiedOffset;
+import java.util.Optional;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
@@ -39,7 +41,8 @@ final class LinkFormat {
                 out.string("link", remove.link());
                 out.objects("acls", remove.acls(), SecurityFormat::writeAcl);
             }
-            case LinkCommand.TrackLinkQuotas set -> {
+            case LinkCommand.TrackLinkOffsets set -> writeOffsets(out, set);
+case LinkCommand.TrackLinkQuotas set -> {
                 out.string("link", set.link());
                 SecurityFormat.writeEntity(out, set.entity());
                 out.decimals("values", set.values());
@@ -61,13 +64,22 @@ final class LinkFormat {
                 new LinkCommand.TrackLinkAcls(in.string("link"), in.objects("acls", SecurityFormat::readAcl));
             case "UntrackLinkAcls" ->
                 new LinkCommand.UntrackLinkAcls(in.string("link"), in.objects("acls", SecurityFormat::readAcl));
-            case "TrackLinkQuotas" ->
+            case "TrackLinkOffsets" -> readOffsets(in);
+case "TrackLinkQuotas" ->
                 new LinkCommand.TrackLinkQuotas(in.string("link"), SecurityFormat.entity(in), in.decimals("values"));
             default -> null;
         };
     }
 
-    private static void writeLink(FieldWriter out, Link link) {
+    private static void writeOffsets(FieldWriter out, LinkCommand.TrackLinkOffsets set) {
+out.string("link", set.link()); out.string("group", set.group()); out.string("topic", set.topic());
+out.objects("offsets", List.copyOf(set.offsets().entrySet()), (one, entry) -> { one.number("index", entry.getKey()); one.number("to", entry.getValue().offset()); one.number("from", entry.getValue().previous()); one.flag("used", entry.getValue().wasUsed()); }); }
+
+private static LinkCommand readOffsets(FieldReader in) { SortedMap<Integer, CopiedOffset> offsets = new TreeMap<>();
+in.objects("offsets", one -> offsets.put(one.int32("index"), new CopiedOffset(one.number("to"), one.number("from"), one.flag("used"))));
+return new LinkCommand.TrackLinkOffsets(in.string("link"), in.string("group"), in.string("topic"), offsets); }
+
+private static void writeLink(FieldWriter out, Link link) {
         out.string("name", link.name());
         out.uuid("linkId", link.id());
         out.string("source", link.source().bootstrapServers());
