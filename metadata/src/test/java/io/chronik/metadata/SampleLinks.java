@@ -56,9 +56,11 @@ public final class SampleLinks {
                 new LinkCommand.TrackLinkOffsets("old", "billing", "orders", new TreeMap<>(Map.of(0, new CopiedOffset(9, 5, false), 1, CopiedOffset.FORGOTTEN))),
 new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Failed("The source was truncated."))),
-                new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(true))),
+                new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(true, false))),
+new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(false, true))),
+new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(1_000, false, List.of(), Optional.of(List.of("the records were not compared"))))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(
-                        1_000, true, List.of(new Cutover(10, 12, 2, 1), new Cutover(5, -1, -1, 0))))),
+                        1_000, true, List.of(new Cutover(10, 12, 2, 1), new Cutover(5, -1, -1, 0)), Optional.empty()))),
                 new LinkCommand.SetLink(link.with(Link.State.PROMOTED)),
                 new LinkCommand.RemoveLink("old"));
     }

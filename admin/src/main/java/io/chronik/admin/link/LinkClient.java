@@ -1,5 +1,6 @@
 package io.chronik.admin.link;
 
+import java.util.Optional;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.extension.ExtensionClient;
 import java.util.List;
@@ -53,8 +54,11 @@ public final class LinkClient implements AutoCloseable {
 
     /// Makes the topics writable if nothing can be lost, or regardless with `force`. It can be repeated.
     public Promotion promote(String name, List<String> topics, boolean force) {
-        return send(new LinkRequest.PromoteLink(name, topics, force), Promotion.class);
-    }
+        return promote(name, topics, force, false); }
+
+/// With `skipVerify`, only the end offsets and the group offsets are compared.
+public Promotion promote(String name, List<String> topics, boolean force, boolean skipVerify) {
+return send(new LinkRequest.PromoteLink(name, topics, force, skipVerify ? Optional.of(true) : Optional.empty()), Promotion.class); }
 
     /// Rejected while the link has topics that are not promoted. The topics, ACLs and quotas stay.
     public void delete(String name) {

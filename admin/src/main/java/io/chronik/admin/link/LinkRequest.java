@@ -1,5 +1,6 @@
 package io.chronik.admin.link;
 
+import java.util.Optional;
 import java.util.List;
 
 /// The requests of [LinkClient]. `topics` are [patterns][TopicPatterns]; without any, the whole link is meant.
@@ -16,7 +17,7 @@ public sealed interface LinkRequest {
 
     record ResumeLink(String name, List<String> topics) implements LinkRequest {}
 
-    record PromoteLink(String name, List<String> topics, boolean force) implements LinkRequest {}
+    record PromoteLink(String name, List<String> topics, boolean force, Optional<Boolean> skipVerify) implements LinkRequest {}
 
     record DeleteLink(String name) implements LinkRequest {}
 }

@@ -11,7 +11,11 @@ import java.util.Optional;
 public record Promotion(String link, List<Topic> promoted, List<SkippedTopic> notPromoted, List<String> warnings)
         implements LinkResponse {
 
-    public record Topic(String topic, long timeMs, boolean forced, List<Partition> partitions) {}
+    public static final String IN_PROGRESS = "its promotion is still in progress; run the command again to wait for it";
+
+/// @param identical true if all records and group offsets were compared with the source's, and none is missing
+/// @param differences what differed besides the end offsets, or was not compared
+public record Topic(String topic, long timeMs, boolean forced, List<Partition> partitions, Optional<Boolean> identical, List<String> differences) {}
 
     /// @param endOffset where the source's records end in this cluster, exclusive
     /// @param lostRecords the offsets that the source had from `endOffset` on; empty if it did not respond
@@ -25,7 +29,9 @@ public record Promotion(String link, List<Topic> promoted, List<SkippedTopic> no
             Optional<Long> lastKnownLag,
             int abortedTransactions) {}
 
-    public boolean isComplete() {
+    public boolean isInProgress() { return !isComplete() && notPromoted.stream().allMatch(topic -> topic.cause().equals(IN_PROGRESS)); }
+
+public boolean isComplete() {
         return notPromoted.isEmpty();
     }
 }

@@ -48,7 +48,9 @@ public record LinkRoutes(ClientPool clients) {
     private static final Parameter DRY_RUN = Parameter.flag("dryRun", "Only returns what the link would copy.");
     private static final Parameter FORCE = Parameter.flag("force", "Promotes even if records are lost.");
 
-    private record LinkRow(LinkSummary link, Optional<Long> lagRecords, Optional<Double> lagSeconds) {}
+    private static final Parameter SKIP_VERIFY = Parameter.flag("skipVerify", "Compares only end offsets and group offsets, not every record.");
+
+private record LinkRow(LinkSummary link, Optional<Long> lagRecords, Optional<Double> lagSeconds) {}
 
     public List<Route> routes() {
         return List.of(
@@ -70,7 +72,7 @@ public record LinkRoutes(ClientPool clients) {
                         .with(LINK, SELECTED)
                         .json(LinkSummary.class, this::resume),
                 Route.post("/v1/links/{link}/promote", WRITE, "Makes mirrors writable, or returns why it cannot.")
-                        .with(LINK, SELECTED, FORCE)
+                        .with(LINK, SELECTED, FORCE, SKIP_VERIFY)
                         .json(Promotion.class, this::promote),
                 Route.delete("/v1/links/{link}", WRITE, "Deletes a link whose topics are all promoted.")
                         .with(LINK)
@@ -118,7 +120,7 @@ public record LinkRoutes(ClientPool clients) {
     }
 
     private Promotion promote(Call call) {
-        return send(call, links -> links.promote(name(call), selected(call), FORCE.isSet(call)));
+        return send(call, links -> links.promote(name(call), selected(call), FORCE.isSet(call), SKIP_VERIFY.isSet(call)));
     }
 
     private void delete(Call call) {

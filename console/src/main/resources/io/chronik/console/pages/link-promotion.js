@@ -8,7 +8,7 @@ import { tags, useState, view } from "../view.js";
 
 const { button } = tags;
 
-export function Losses({ partitions }) {
+export function Losses({ partitions, identical, differences = [] }) {
   const sum = (of) => partitions.reduce((total, each) => total + (of(each) ?? 0), 0);
   const lost = sum((each) => each.lostRecords ?? each.lastKnownLag);
   const aborted = sum((each) => each.abortedTransactions);
@@ -17,7 +17,9 @@ export function Losses({ partitions }) {
     lost > 0 && `lost ${isUnknown ? "at least " : ""}${some(lost, "record")}`,
     aborted > 0 && `aborted ${some(aborted, "open transaction")}`,
     isUnknown && "the source's end is unknown, so any later records there are lost",
+    ...differences.map((text) => oneLine(text)),
   ].filter(Boolean);
+  if (losses.length === 0 && !identical) return "the end offsets are equal; compare the rest with chronik link verify";
   return losses.length > 0 ? Toned("warn", losses.join("; ")) : "nothing was lost";
 }
 
@@ -38,10 +40,12 @@ const Outcome = ({ promoted, notPromoted, warnings }) => [
 
 /** Promotes the whole link, or only `topic`. */
 export const Promotion = view(({ name, topic }) => {
-  const [{ typed, force }, field, set] = useFields({ typed: "", force: false });
+  const [{ typed, force, skipVerify }, field, set] = useFields({ typed: "", force: false, skipVerify: false });
   const [outcome, setOutcome] = useState();
   const work = useWork(async () =>
-    setOutcome(await change("POST", pathOf("link", name, "/promote"), { ...stated({ topics: topic }), force })),
+    setOutcome(
+      await change("POST", pathOf("link", name, "/promote"), { ...stated({ topics: topic }), force, skipVerify }),
+    ),
   );
   const subject = topic ?? name;
   return Dialog(
@@ -55,8 +59,17 @@ export const Promotion = view(({ name, topic }) => {
           "Stop the source's producers first. A promoted topic accepts producers, and never follows the source again.",
         ),
         Check("Force: lose what has not been copied, and abort open transactions", force, (on) => set("force", on)),
+        Check("Do not compare every record with the source", skipVerify, (on) => set("skipVerify", on)),
         Field(`Type ${oneLine(subject)} to confirm`, field("typed")),
-        Command(chronik("link promote", name, topic && `--topics=${topic}`, force && "--force")),
+        Command(
+          chronik(
+            "link promote",
+            name,
+            topic && `--topics=${topic}`,
+            force && "--force",
+            skipVerify && "--skip-verify",
+          ),
+        ),
         work.problem,
         Row(button({ class: force ? "danger" : "main", disabled: work.busy || typed !== oneLine(subject) }, "Promote")),
       ),

@@ -1,5 +1,6 @@
 package io.chronik.links.control;
 
+import java.util.Optional;
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkSpec;
 import java.util.List;
@@ -18,7 +19,7 @@ public sealed interface LinkChange {
 
     record Fail(Uuid topicId, String cause) implements LinkChange {}
 
-    record BeginPromotion(List<Uuid> topicIds, boolean force) implements LinkChange {}
+    record BeginPromotion(List<Uuid> topicIds, boolean force, Optional<Boolean> skipVerify) implements LinkChange {}
 
     /// Ends the following of the source, if all of the link's topics are promoted.
     record PromoteLink(String name) implements LinkChange {}

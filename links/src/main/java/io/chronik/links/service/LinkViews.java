@@ -80,7 +80,7 @@ final class LinkViews {
                     known(cutover.lastKnownLag()),
                     cutover.abortedTransactions()));
         }
-        return Optional.of(new Promotion.Topic(mirror.topic(), promoted.timeMs(), promoted.forced(), partitions));
+        return Optional.of(new Promotion.Topic(mirror.topic(), promoted.timeMs(), promoted.forced(), partitions, promoted.differences().map(all -> all.isEmpty() && !promoted.forced()), promoted.differences().orElse(List.of())));
     }
 
     /// The health findings: for each link at most one about failed topics, and one about other problems.

@@ -1,5 +1,6 @@
 package io.chronik.links.service;
 
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.admin.link.LinkRequest.PromoteLink;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
@@ -30,14 +31,15 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
     Promotion promote() {
         Link link = LinkDefinitions.existing(image(), request.name());
         List<Mirror> mirrors = LinkChanges.selected(image(), link.name(), request.topics());
-        boolean isWholeLink = request.topics().isEmpty();
+        if (request.skipVerify().orElse(false)) MetadataVersions.require(image(), MetadataVersions.FAULT_TOLERANCE, "--skip-verify");
+boolean isWholeLink = request.topics().isEmpty();
         if (!request.force()) {
             List<SkippedTopic> obstacles =
                     new PromotionReadiness(image(), link, progress).obstacles(mirrors, isWholeLink);
             if (!obstacles.isEmpty()) return new Promotion(link.name(), promoted(mirrors), obstacles, List.of());
         }
         List<Uuid> topicIds = mirrors.stream().map(Mirror::topicId).toList();
-        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force()));
+        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force(), request.skipVerify()));
         ClusterImage ended = awaitEnd(mirrors);
         List<Mirror> now = current(ended, mirrors);
         List<SkippedTopic> notPromoted = now.stream()
@@ -70,7 +72,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
 
     private static String whyNotPromoted(ClusterImage image, Mirror mirror) {
         return switch (mirror.state()) {
-            case MirrorState.Promoting _ -> "its promotion is still in progress; run the command again to wait for it";
+            case MirrorState.Promoting _ -> Promotion.IN_PROGRESS;
             case MirrorState.Failed _, MirrorState.Paused _ ->
                 PromotionCheck.ofState(mirror).orElseThrow();
             case MirrorState.Mirroring _, MirrorState.Promoted _ ->

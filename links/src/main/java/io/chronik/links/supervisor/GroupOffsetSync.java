@@ -90,7 +90,7 @@ copied.load(decisions).keySet().removeIf(known -> !offsets.containsKey(known.gro
     }
 
     /// The source's leader epochs mean nothing here, so they are dropped.
-    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped(
+    static Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, Map<TopicPartition, End> ends) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> targets = new HashMap<>();
         offsets.forEach((group, ofGroup) -> ofGroup.forEach((partition, committed) -> {

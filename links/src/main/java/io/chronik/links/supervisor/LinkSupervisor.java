@@ -1,5 +1,6 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.links.verify.RecordCheck;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
@@ -51,7 +52,7 @@ final class LinkSupervisor implements AutoCloseable {
         this.localGroups = new LocalGroups(cluster.client());
         GroupOffsetSync groups = new GroupOffsetSync(localGroups);
         this.follower = new SourceFollower(progress, problems, groups);
-        this.promotions = new PromotionCompleter(progress, problems, groups, follower);
+        this.promotions = new PromotionCompleter(progress, problems, groups, follower, new RecordCheck(cluster.client()), new GroupCheck(localGroups));
     }
 
     /// Does what is due for `link`, and returns when there is more to do unless the link changes. Blocks.
@@ -79,7 +80,7 @@ if (!link.equals(followed)) {
         List<Mirror> unforced = promoting(link, false);
         if (!unforced.isEmpty()) {
             promotions.completeIfLossless(
-                    () -> connect(link, () -> !promoting(link, true).isEmpty()), decisions, unforced);
+                    () -> connect(link, () -> isOvertaken(link, unforced)), decisions, unforced);
         }
         // The node that waits for the promotion must get to see its problems before a round clears them.
         if (!forced.isEmpty() || !unforced.isEmpty()) nextRound = Countdown.ofMs(Math.max(intervalMs, 1_000));
@@ -135,9 +136,12 @@ if (!link.equals(followed)) {
                                 && mirror.link().equals(link.name()));
     }
 
-    private List<Mirror> promoting(Link link, boolean forced) {
+    /// A comparison gives way to a forced promotion, to a request to skip it, and to the next controller.
+private boolean isOvertaken(Link link, List<Mirror> unforced) { return !promoting(link, true).isEmpty() || !promoting(link, false).equals(unforced) || cluster.metadata().controllerId() != cluster.nodeId(); }
+
+private List<Mirror> promoting(Link link, boolean forced) {
         return MirrorTransitions.liveMirrors(cluster.metadata().image(), link.name()).stream()
-                .filter(mirror -> mirror.state().equals(new MirrorState.Promoting(forced)))
+                .filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && state.forced() == forced)
                 .toList();
     }
 

@@ -78,7 +78,9 @@ public final class SourceConnection implements AutoCloseable {
         isCancelled = condition;
     }
 
-    Admin admin() {
+    public void checkCancelled() { if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) throw new CancellationException(); }
+
+Admin admin() {
         return admin;
     }
 
@@ -90,7 +92,7 @@ public final class SourceConnection implements AutoCloseable {
             } catch (ExecutionException e) {
                 throw problem(Objects.requireNonNullElse(e.getCause(), e));
             } catch (TimeoutException _) {
-                if (isCancelled.getAsBoolean()) throw new CancellationException();
+                checkCancelled();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException();

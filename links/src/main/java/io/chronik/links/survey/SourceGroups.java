@@ -1,5 +1,8 @@
 package io.chronik.links.survey;
 
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
 import java.util.Collection;
@@ -43,7 +46,12 @@ public record SourceGroups(SourceConnection source) {
         return names(SourceGroups::isShareGroup);
     }
 
-    /// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
+    /// The topics in which a share group has a start offset.
+public Set<String> topicsOfShareGroup(String group) {
+var result = source.admin().listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()), new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+return source.await(result.partitionsToOffsetInfo(group)).keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()); }
+
+/// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
     /// left out.
     public Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(List<String> groups, boolean stableOnly) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new HashMap<>();

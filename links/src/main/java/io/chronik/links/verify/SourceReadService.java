@@ -89,7 +89,7 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
     private SourceSession connectionTo(SourceConfig config) {
         if (connection != null && connection.config().equals(config)) return connection;
         disconnect();
-        connection = new SourceSession(config);
+        connection = new SourceSession(config, () -> {});
         if (!isSweepScheduled) scheduleSweep();
         return connection;
     }

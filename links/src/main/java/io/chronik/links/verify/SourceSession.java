@@ -28,7 +28,7 @@ final class SourceSession implements AutoCloseable {
     private final ClusterReader reader;
 
     /// @throws SourceFailure with the exact cause if the source cannot be reached
-    SourceSession(SourceConfig config) {
+    SourceSession(SourceConfig config, Runnable beforeFetch) {
         this.config = config;
         client = new SourceClient(config, CLIENT_ID);
         try {
@@ -38,7 +38,7 @@ final class SourceSession implements AutoCloseable {
             client.close();
             throw e;
         }
-        reader = new DirectReader(admin, this::fetch);
+        reader = new DirectReader(admin, (broker, request) -> { beforeFetch.run(); return fetch(broker, request); });
     }
 
     SourceConfig config() {

@@ -93,7 +93,7 @@ aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
             Uuid topicId = target.image().topic("open").orElseThrow().id();
 
             Node receiver = target.nodes().getFirst();
-            LinkChanges.DECISION.await(metadata(receiver), new LinkChange.BeginPromotion(List.of(topicId), false));
+            LinkChanges.DECISION.await(metadata(receiver), new LinkChange.BeginPromotion(List.of(topicId), false, Optional.empty()));
 
             eventually(() -> assertThat(target.image().links().mirror(topicId).map(Mirror::state))
                     .contains(new MirrorState.Mirroring()));

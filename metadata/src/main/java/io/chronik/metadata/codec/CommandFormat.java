@@ -149,7 +149,7 @@ final class CommandFormat {
     private static int newestVersion(String type) {
         return switch (type) {
             case "CreateTopic", "AddPartitions", "AssignPartition", "SetPartitionLeader" -> 3;
-            case "AddNode", "UpdateIsr", "SetTrashedPartitions" -> 2;
+            case "AddNode", "SetMirror", "UpdateIsr", "SetTrashedPartitions" -> 2;
             default -> 1;
         };
     }
@@ -159,7 +159,7 @@ final class CommandFormat {
             return command instanceof Command.UpdateIsr || command instanceof TrashCommand ? 2 : 3;
         }
         boolean v1 = switch (command) {
-            case Command.AddNode _ -> false;
+            case Command.AddNode _ -> false; case LinkCommand.SetMirror set -> !set.mirror().state().hasComparison();
             case Command.CreateTopic create -> create.partitions().stream().allMatch(PartitionFormat::fitsV1);
             case Command.AddPartitions add -> add.partitions().stream().allMatch(PartitionFormat::fitsV1);
             case Command.AssignPartition assign -> PartitionFormat.fitsV1(assign.state());

@@ -120,11 +120,11 @@ private static void writeLink(FieldWriter out, Link link) {
         switch (mirror.state()) {
             case MirrorState.Mirroring _, MirrorState.Paused _ -> {}
             case MirrorState.Failed(String cause) -> out.string("cause", cause);
-            case MirrorState.Promoting(boolean forced) -> out.flag("forced", forced);
+            case MirrorState.Promoting(boolean forced, boolean skipsRecords) -> { out.flag("forced", forced); if (skipsRecords) out.flag("skipsRecords", true); }
             case MirrorState.Promoted promoted -> {
                 out.number("timeMs", promoted.timeMs());
                 out.flag("forced", promoted.forced());
-                out.objects("partitions", promoted.partitions(), LinkFormat::writeCutover);
+                out.objects("partitions", promoted.partitions(), LinkFormat::writeCutover); promoted.differences().ifPresent(texts -> out.strings("differences", texts));
             }
         }
     }
@@ -135,10 +135,10 @@ private static void writeLink(FieldWriter out, Link link) {
             case "Mirroring" -> new MirrorState.Mirroring();
             case "Paused" -> new MirrorState.Paused();
             case "Failed" -> new MirrorState.Failed(in.string("cause"));
-            case "Promoting" -> new MirrorState.Promoting(in.flag("forced"));
+            case "Promoting" -> new MirrorState.Promoting(in.flag("forced"), in.has("skipsRecords") && in.flag("skipsRecords"));
             case "Promoted" ->
                 new MirrorState.Promoted(
-                        in.number("timeMs"), in.flag("forced"), in.objects("partitions", LinkFormat::readCutover));
+                        in.number("timeMs"), in.flag("forced"), in.objects("partitions", LinkFormat::readCutover), in.has("differences") ? Optional.of(in.strings("differences")) : Optional.empty());
             default -> throw new MalformedCommand("unknown mirror state " + name);
         };
         return new Mirror(in.uuid("topicId"), in.string("topic"), in.string("link"), in.uuid("sourceTopicId"), state);

@@ -1,5 +1,6 @@
 package io.chronik.queues.deadletter;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.redrive.DeadLetter;
@@ -93,7 +94,7 @@ class NodeDestinationsTest {
         image = image.apply(new LinkCommand.SetMirror(mirror));
         assertThat(((Destination.Unusable) destination()).reason()).contains("read-only mirror");
 
-        image = image.apply(new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(0, false, List.of()))));
+        image = image.apply(new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(0, false, List.of(), Optional.empty()))));
         assertThat(destination()).isInstanceOf(Destination.Ready.class);
     }
 

@@ -65,7 +65,7 @@ final class LinkOperator {
                 if (forces) begin(true);
                 else askLeader(this::beginIfCaughtUp);
             }
-            case MirrorState.Promoting(boolean forced) -> askLeader(progress -> finish(progress, forced));
+            case MirrorState.Promoting(boolean forced, boolean _) -> askLeader(progress -> finish(progress, forced));
         }
         cluster.time().afterMs(chance.between(20, 100), this::promote);
     }
@@ -81,7 +81,7 @@ final class LinkOperator {
     }
 
     private void begin(boolean force) {
-        operator.decide(image -> MirrorTransitions.beginPromotion(image, link.topicId(), force));
+        operator.decide(image -> MirrorTransitions.beginPromotion(image, link.topicId(), force, false));
     }
 
     private void finish(PartitionProgress progress, boolean forced) {
@@ -92,7 +92,7 @@ final class LinkOperator {
         }
         List<Cutover> cutovers = List.of(PromotionCheck.cutover(progress, progress.sourceEndOffset()));
         operator.decide(image -> MirrorTransitions.completePromotion(
-                image, link.topicId(), cutovers, cluster.time().nowMs()));
+                image, link.topicId(), cutovers, List.of(), cluster.time().nowMs()));
     }
 
     /// Requests the progress from the node that leads in the committed metadata.

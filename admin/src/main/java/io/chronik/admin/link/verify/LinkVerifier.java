@@ -144,7 +144,7 @@ public final class LinkVerifier {
         LogOffsets there = original.partitions().get(index);
         LogOffsets here = copy.partitions().get(index);
         long end = mirroredEnd(status, index, copy);
-        var removals = new LogComparison.Removals(compacts(original) || compacts(copy), isPromoted(status));
+        var removals = new LogComparison.Removals(original.compacts() || copy.compacts(), isPromoted(status));
         LogComparison.Result result = new LogComparison(source, mirror, new TopicPartition(topic, index), removals)
                 .compare(there.start(), Math.min(end, there.end()));
         result.mismatch()
@@ -182,7 +182,4 @@ public final class LinkVerifier {
         return status.state() == LinkState.PROMOTED;
     }
 
-    private static boolean compacts(Topic topic) {
-        return topic.settings().getOrDefault("cleanup.policy", "").contains("compact");
-    }
 }

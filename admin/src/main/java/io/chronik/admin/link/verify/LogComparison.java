@@ -13,20 +13,20 @@ import org.apache.kafka.common.TopicPartition;
 /// Each side deletes and compacts on its own schedule, so a record may be on one side only. That is accepted if
 /// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a successor with the
 /// same key.
-final class LogComparison {
+public final class LogComparison {
     /// Bounds the memory. Further records that compaction may have removed are accepted without a successor.
-    private static final int MAX_UNEXPLAINED = 500_000;
+    private static final long MAX_UNEXPLAINED = Math.min(500_000, Runtime.getRuntime().maxMemory() / 2_048);
     /// How often the search for successors follows a growing log.
     private static final int SEARCH_ROUNDS = 3;
 
     /// `equal` records are on both sides. The `deleted` and `compacted` ones are on one side only.
-    record Result(long equal, long deleted, long compacted, Optional<Mismatch> mismatch) {}
+    public record Result(long equal, long deleted, long compacted, Optional<Mismatch> mismatch) {}
 
     /// How records may vanish. A mirror applies retention only after its promotion; until then it follows the
     /// source's log start offset.
-    record Removals(boolean compacts, boolean deletesHere) {}
+    public record Removals(boolean compacts, boolean deletesHere) {}
 
-    record Mismatch(long offset, String reason) {}
+    public record Mismatch(long offset, String reason) {}
 
     private record Unexplained(long offset, boolean isAtSource) {}
 
@@ -42,14 +42,14 @@ final class LogComparison {
     private long compacted;
     private long sourceStart;
 
-    LogComparison(ClusterReader source, ClusterReader mirror, TopicPartition partition, Removals removals) {
+    public LogComparison(ClusterReader source, ClusterReader mirror, TopicPartition partition, Removals removals) {
         this.source = source;
         this.mirror = mirror;
         this.partition = partition;
         this.removals = removals;
     }
 
-    Result compare(long from, long end) {
+    public Result compare(long from, long end) {
         Optional<Mismatch> mismatch = firstMismatch(from, end).or(() -> withoutSuccessor(end));
         return new Result(equal, deleted, compacted, mismatch);
     }

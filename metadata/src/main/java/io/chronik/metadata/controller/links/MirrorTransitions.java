@@ -1,5 +1,7 @@
 package io.chronik.metadata.controller.links;
 
+import java.util.Optional;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
@@ -44,14 +46,14 @@ public final class MirrorTransitions {
 
     /// Only `force` promotes a paused or failed mirror, which may differ from its source. So a cancelled promotion
     /// never resumes one. `force` also takes over a promotion that is not forced.
-    public static List<Command> beginPromotion(ClusterImage image, Uuid topicId, boolean force) {
+    public static List<Command> beginPromotion(ClusterImage image, Uuid topicId, boolean force, boolean skipsRecords) {
         Predicate<MirrorState> from = state -> switch (state) {
             case Mirroring _ -> true;
             case Paused _, Failed _ -> force;
-            case Promoting(boolean forced) -> force && !forced;
+            case Promoting(boolean forced, boolean skips) -> !forced && (force || (skipsRecords && !skips));
             case Promoted _ -> false;
         };
-        return move(image, topicId, from, new Promoting(force));
+        return move(image, topicId, from, new Promoting(force, skipsRecords && !force));
     }
 
     /// Takes back a promotion that would lose something, unless it has been forced meanwhile.
@@ -61,15 +63,21 @@ public final class MirrorTransitions {
                 .flatMap(image.links()::link)
                 .filter(link -> link.state() == Link.State.PAUSED)
                 .isPresent();
-        return move(image, topicId, new Promoting(false)::equals, isPaused ? new Paused() : new Mirroring());
+        return move(image, topicId, MirrorTransitions::isUnforced, isPaused ? new Paused() : new Mirroring());
     }
 
-    /// From here on the topic accepts producers, and nothing makes it a mirror again.
+    /// Ends the promotion of a mirror that differs from its source, unless it has been forced meanwhile.
+public static List<Command> failPromotion(ClusterImage image, Uuid topicId, String cause) { return move(image, topicId, MirrorTransitions::isUnforced, new Failed(cause)); }
+
+private static boolean isUnforced(MirrorState state) { return state instanceof Promoting promoting && !promoting.forced(); }
+
+/// From here on the topic accepts producers, and nothing makes it a mirror again.
     public static List<Command> completePromotion(
-            ClusterImage image, Uuid topicId, List<Cutover> partitions, long nowMs) {
+            ClusterImage image, Uuid topicId, List<Cutover> partitions, List<String> differences, long nowMs) {
+Optional<List<String>> recorded = Optional.of(differences).filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE);
         MirrorState state = image.links().mirror(topicId).map(Mirror::state).orElse(null);
-        return state instanceof Promoting(boolean forced)
-                ? move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions))
+        return state instanceof Promoting(boolean forced, boolean _)
+                ? move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions, recorded))
                 : List.of();
     }
 

@@ -73,8 +73,8 @@ class MirrorTopicsTest {
                 .checkTopic("orders", id, Map.of(), Map.of("remote.storage.enable", "true"));
         assertThatThrownBy(tier::run).hasMessageContaining("until it is promoted");
 
-        withStore.apply(MirrorTransitions.beginPromotion(withStore.image, id, true));
-        withStore.apply(MirrorTransitions.completePromotion(withStore.image, id, List.of(), 0));
+        withStore.apply(MirrorTransitions.beginPromotion(withStore.image, id, true, false));
+        withStore.apply(MirrorTransitions.completePromotion(withStore.image, id, List.of(), List.of(), 0));
 
         assertThatCode(tier::run).doesNotThrowAnyException();
     }
@@ -143,8 +143,8 @@ class MirrorTopicsTest {
         // Given
         cluster.follow(topic("paused", 1), topic("promoted", 1));
         Uuid promoted = cluster.idOf("promoted");
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, promoted, true));
-        cluster.apply(MirrorTransitions.completePromotion(cluster.image, promoted, List.of(), 0));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, promoted, true, false));
+        cluster.apply(MirrorTransitions.completePromotion(cluster.image, promoted, List.of(), List.of(), 0));
         cluster.apply(List.of(new Command.DeleteTopic(promoted), new Command.DeleteTopic(cluster.idOf("paused"))));
 
         // When

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.links;
 
+import java.util.Optional;
 import static io.chronik.metadata.controller.links.LinkedCluster.LINK;
 import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,51 +27,51 @@ class MirrorTransitionsTest {
     @Test
     void nothingMakesAPromotedTopicAMirrorAgain() {
         // Given
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
-        cluster.apply(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), 7));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false, false));
+        cluster.apply(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), List.of(), 7));
 
         // When
         cluster.apply(MirrorTransitions.fail(cluster.image, orders, "late"));
         cluster.apply(MirrorTransitions.pause(cluster.image, NAME, _ -> true));
         cluster.apply(MirrorTransitions.resume(cluster.image, NAME, _ -> true));
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
-        cluster.apply(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), 8));
+        cluster.apply(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), List.of(), 8));
 
         // Then
-        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoted(7, false, List.of()));
+        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoted(7, false, List.of(), Optional.empty()));
     }
 
     @Test
     void onlyForcePromotesAFailedMirrorAndIsNotTakenBack() {
         cluster.apply(MirrorTransitions.fail(cluster.image, orders, "truncated"));
-        assertThat(MirrorTransitions.beginPromotion(cluster.image, orders, false))
+        assertThat(MirrorTransitions.beginPromotion(cluster.image, orders, false, false))
                 .isEmpty();
 
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
 
-        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoting(true));
+        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoting(true, false));
     }
 
     @Test
     void aPausedMirrorStaysPausedUnlessItsPromotionIsForced() {
         cluster.apply(MirrorTransitions.pause(cluster.image, NAME, _ -> true));
 
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
         assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Paused());
 
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true));
-        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoting(true));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true, false));
+        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoting(true, false));
     }
 
     @Test
     void aCancelledPromotionCannotBeCompleted() {
-        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
 
-        assertThat(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), 0))
+        assertThat(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), List.of(), 0))
                 .isEmpty();
     }
 
