@@ -8,14 +8,20 @@ import io.chronik.base.Lazy;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.fetch.MirrorFetchers;
 import io.chronik.links.progress.LinkMetrics;
+import io.chronik.links.secret.KeyFiles;
+import io.chronik.links.secret.LinkCredentials;
+import io.chronik.links.secret.OperatorKey;
 import io.chronik.links.service.LeaderBarrier;
 import io.chronik.links.service.NodeLinks;
 import io.chronik.links.verify.SourceReadService;
+import io.chronik.metadata.link.LinksImage;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +33,11 @@ public final class LinksFeature implements Feature {
     @Override
     public String name() {
         return "links";
+    }
+
+    @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        if (settings.isSet(OperatorKey.SETTING)) OperatorKey.check(settings, problems);
     }
 
     @Override
@@ -43,10 +54,12 @@ public final class LinksFeature implements Feature {
         Lazy<NodeLinks> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeLinks(cluster)));
         links = lazy;
         Extensions.serve(cluster, LinkClient.TAG, () -> lazy.get().service());
-        Extensions.serve(
-                cluster,
-                SourceRead.TAG,
-                () -> new SourceReadService(() -> cluster.metadata().image().links()));
+        Extensions.serve(cluster, SourceRead.TAG, () -> new SourceReadService(cluster));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        LinkCredentials.TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> new LinkCredentials(cluster).handle(request))));
         Extensions.decide(cluster, LinkChanges.TAG, () -> LinkChanges.DECISION);
         cluster.apis()
                 .addInterBrokerExtension(
@@ -63,11 +76,20 @@ public final class LinksFeature implements Feature {
         Lazy<NodeLinks> lazy = requireNonNull(links);
         // Registered again, so that links stop while the node still serves the requests that they are waiting for.
         serving.node().lifecycle().onStop(lazy);
+        if (Files.exists(serving.node().config().storage().directory().resolve(KeyFiles.DIRECTORY)))
+            deleteUnusedKeys(serving.cluster(), LinksImage.EMPTY);
         serving.cluster().metadata().addListener(delta -> {
             if (!delta.links()) return;
+            if (!delta.before().links().links().equals(delta.after().links().links()))
+                deleteUnusedKeys(serving.cluster(), delta.before().links());
             if (lazy.ifBuilt().isPresent() || !delta.after().links().links().isEmpty())
                 lazy.get().onLinksChanged();
         });
+    }
+
+    private static void deleteUnusedKeys(ClusterContext cluster, LinksImage before) {
+        Thread.startVirtualThread(() -> KeyFiles.of(cluster)
+                .deleteUnused(before, cluster.metadata().image().links(), System.currentTimeMillis()));
     }
 
     private Optional<NodeLinks> ifUsed() {

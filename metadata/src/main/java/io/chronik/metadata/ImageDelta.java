@@ -45,10 +45,12 @@ public record ImageDelta(
         return new ImageDelta(before, after, topics, Map.of(), nodes, configs, true, true);
     }
 
-    /// Whether anything in [ClusterImage#links] changed. A topic whose mirror state changed is also in `topics`.
+    /// Whether a link or a mirror changed. A topic whose mirror state changed is also in `topics`.
     @SuppressWarnings("ReferenceEquality") // An unchanged part of the image is the same object.
     public boolean links() {
-        return everything || before.links() != after.links();
+        return everything
+                || before.links().links() != after.links().links()
+                || before.links().mirrors() != after.links().mirrors();
     }
 
     /// Whether anything in [ClusterImage#tiers] changed. A partition whose remote log changed is also in `partitions`.

@@ -1,14 +1,14 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.link.CopiedOffset;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.ArrayList;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync;
 import io.chronik.metadata.link.Mirror;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.acl.AclBinding;
@@ -45,20 +45,31 @@ public sealed interface LinkCommand extends Command {
     }
 
     /// Records or [forgets][CopiedOffset#FORGOTTEN] copied offsets, by partition.
-record TrackLinkOffsets(String link, String group, String topic, SortedMap<Integer, CopiedOffset> offsets) implements LinkCommand {
- private static final int MAX_PARTITIONS = 500;
+    record TrackLinkOffsets(String link, String group, String topic, SortedMap<Integer, CopiedOffset> offsets)
+            implements LinkCommand {
+        private static final int MAX_PARTITIONS = 500;
 
- public TrackLinkOffsets { offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets)); }
+        public TrackLinkOffsets {
+            offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));
+        }
 
- /// The commands for all of `offsets`, in an order that depends only on their content.
- public static List<Command> of(String link, Map<CopiedOffset.Key, CopiedOffset> offsets) {
- SortedMap<CopiedOffset.Key, SortedMap<Integer, CopiedOffset>> parts = new TreeMap<>(Comparator.comparing(CopiedOffset.Key::group).thenComparing(CopiedOffset.Key::topic).thenComparingInt(CopiedOffset.Key::partition));
- offsets.forEach((key, offset) -> parts.computeIfAbsent(new CopiedOffset.Key(key.group(), key.topic(), key.partition() / MAX_PARTITIONS), _ -> new TreeMap<>()).put(key.partition(), offset));
- List<Command> commands = new ArrayList<>();
- parts.forEach((key, part) -> commands.add(new TrackLinkOffsets(link, key.group(), key.topic(), part)));
- return commands; } }
+        /// The commands for all of `offsets`, in an order that depends only on their content.
+        public static List<Command> of(String link, Map<CopiedOffset.Key, CopiedOffset> offsets) {
+            SortedMap<CopiedOffset.Key, SortedMap<Integer, CopiedOffset>> parts =
+                    new TreeMap<>(Comparator.comparing(CopiedOffset.Key::group)
+                            .thenComparing(CopiedOffset.Key::topic)
+                            .thenComparingInt(CopiedOffset.Key::partition));
+            offsets.forEach((key, offset) -> parts.computeIfAbsent(
+                            new CopiedOffset.Key(key.group(), key.topic(), key.partition() / MAX_PARTITIONS),
+                            _ -> new TreeMap<>())
+                    .put(key.partition(), offset));
+            List<Command> commands = new ArrayList<>();
+            parts.forEach((key, part) -> commands.add(new TrackLinkOffsets(link, key.group(), key.topic(), part)));
+            return commands;
+        }
+    }
 
-/// Records all quota values that a link has set for `entity`.
+    /// Records all quota values that a link has set for `entity`.
     record TrackLinkQuotas(String link, ClientQuotaEntity entity, SortedMap<String, Double> values)
             implements LinkCommand {
         public TrackLinkQuotas {

@@ -22,8 +22,9 @@ final class LinkCommandApplier {
                 sync(image, add.link(), sync -> sync.withAcls(sync.acls().plusAll(add.acls())));
             case LinkCommand.UntrackLinkAcls remove ->
                 sync(image, remove.link(), sync -> sync.withAcls(sync.acls().minusAll(remove.acls())));
-            case LinkCommand.TrackLinkOffsets set -> sync(image, set.link(), sync -> sync.withOffsets(set.group(), set.topic(), set.offsets()));
-case LinkCommand.TrackLinkQuotas set ->
+            case LinkCommand.TrackLinkOffsets set ->
+                sync(image, set.link(), sync -> sync.withOffsets(set.group(), set.topic(), set.offsets()));
+            case LinkCommand.TrackLinkQuotas set ->
                 sync(image, set.link(), sync -> sync.withQuotas(set.entity(), set.values()));
         };
     }

@@ -23,7 +23,7 @@ final class LinkSnapshot {
                         acls -> new LinkCommand.TrackLinkAcls(link, acls))
                 .forEach(out);
         LinkCommand.TrackLinkOffsets.of(link, sync.offsets()).forEach(out);
-sync.quotas().keySet().stream()
+        sync.quotas().keySet().stream()
                 .sorted(Comparator.comparing(SecuritySnapshot::order))
                 .map(entity -> new LinkCommand.TrackLinkQuotas(link, entity, new TreeMap<>(sync.quotasOf(entity))))
                 .forEach(out);

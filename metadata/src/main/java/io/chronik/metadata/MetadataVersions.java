@@ -56,8 +56,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
             case LinkCommand.TrackLinkOffsets _ -> FAULT_TOLERANCE;
-case LinkCommand.SetMirror set when set.mirror().state().hasComparison() -> FAULT_TOLERANCE;
-case LinkCommand _, TrashCommand _ -> OPERATIONS;
+            case LinkCommand.SetMirror set when set.mirror().state().hasComparison() -> FAULT_TOLERANCE;
+            case LinkCommand _, TrashCommand _ -> OPERATIONS;
             case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;
             default -> FIRST;
         };

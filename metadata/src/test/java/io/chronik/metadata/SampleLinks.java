@@ -1,7 +1,6 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.link.CopiedOffset;
-import java.util.Optional;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
@@ -10,6 +9,7 @@ import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
@@ -53,12 +53,17 @@ public final class SampleLinks {
                         "old",
                         new ClientQuotaEntity(Map.of("user", "alice")),
                         new TreeMap<>(Map.of("producer_byte_rate", 1024.0))),
-                new LinkCommand.TrackLinkOffsets("old", "billing", "orders", new TreeMap<>(Map.of(0, new CopiedOffset(9, 5, false), 1, CopiedOffset.FORGOTTEN))),
-new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
+                new LinkCommand.TrackLinkOffsets(
+                        "old",
+                        "billing",
+                        "orders",
+                        new TreeMap<>(Map.of(0, new CopiedOffset(9, 5, false), 1, CopiedOffset.FORGOTTEN))),
+                new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Failed("The source was truncated."))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(true, false))),
-new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(false, true))),
-new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(1_000, false, List.of(), Optional.of(List.of("the records were not compared"))))),
+                new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(false, true))),
+                new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(
+                        1_000, false, List.of(), Optional.of(List.of("the records were not compared"))))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(
                         1_000, true, List.of(new Cutover(10, 12, 2, 1), new Cutover(5, -1, -1, 0)), Optional.empty()))),
                 new LinkCommand.SetLink(link.with(Link.State.PROMOTED)),

@@ -1,8 +1,10 @@
 package io.chronik.admin.link;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Changes to a link's [definition][LinkSpec]. What is empty stays as it is.
 ///
@@ -15,4 +17,24 @@ public record LinkAlteration(
         Optional<List<String>> topics,
         Optional<List<String>> excludedTopics,
         Optional<Long> throttleBytesPerSecond,
-        Optional<Set<Synced>> synced) {}
+        Optional<Set<Synced>> synced) {
+    public static LinkAlteration ofProperties(Map<String, String> values) {
+        return new LinkAlteration(
+                Optional.empty(),
+                Optional.of(new SourceProperties(values)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    public LinkAlteration mapProperties(UnaryOperator<Map<String, String>> change) {
+        return new LinkAlteration(
+                source,
+                properties.map(given -> new SourceProperties(change.apply(given.values()))),
+                topics,
+                excludedTopics,
+                throttleBytesPerSecond,
+                synced);
+    }
+}

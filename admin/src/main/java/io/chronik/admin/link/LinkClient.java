@@ -1,10 +1,10 @@
 package io.chronik.admin.link;
 
-import java.util.Optional;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.extension.ExtensionClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Manages the links of a cluster. Each method blocks, and throws a `Failure` with the node's message if the request
 /// is rejected. `topics` are [patterns][TopicPatterns]; without any, the whole link is meant. Thread-safe.
@@ -54,11 +54,15 @@ public final class LinkClient implements AutoCloseable {
 
     /// Makes the topics writable if nothing can be lost, or regardless with `force`. It can be repeated.
     public Promotion promote(String name, List<String> topics, boolean force) {
-        return promote(name, topics, force, false); }
+        return promote(name, topics, force, false);
+    }
 
-/// With `skipVerify`, only the end offsets and the group offsets are compared.
-public Promotion promote(String name, List<String> topics, boolean force, boolean skipVerify) {
-return send(new LinkRequest.PromoteLink(name, topics, force, skipVerify ? Optional.of(true) : Optional.empty()), Promotion.class); }
+    /// With `skipVerify`, only the end offsets and the group offsets are compared.
+    public Promotion promote(String name, List<String> topics, boolean force, boolean skipVerify) {
+        return send(
+                new LinkRequest.PromoteLink(name, topics, force, skipVerify ? Optional.of(true) : Optional.empty()),
+                Promotion.class);
+    }
 
     /// Rejected while the link has topics that are not promoted. The topics, ACLs and quotas stay.
     public void delete(String name) {

@@ -1,7 +1,7 @@
 package io.chronik.admin.link;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /// The requests of [LinkClient]. `topics` are [patterns][TopicPatterns]; without any, the whole link is meant.
 public sealed interface LinkRequest {
@@ -17,7 +17,8 @@ public sealed interface LinkRequest {
 
     record ResumeLink(String name, List<String> topics) implements LinkRequest {}
 
-    record PromoteLink(String name, List<String> topics, boolean force, Optional<Boolean> skipVerify) implements LinkRequest {}
+    record PromoteLink(String name, List<String> topics, boolean force, Optional<Boolean> skipVerify)
+            implements LinkRequest {}
 
     record DeleteLink(String name) implements LinkRequest {}
 }

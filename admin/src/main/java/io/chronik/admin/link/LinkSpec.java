@@ -26,6 +26,11 @@ public record LinkSpec(
         return new LinkSpec(source, properties, included, excluded, throttleBytesPerSecond, synced);
     }
 
+    public LinkSpec withProperties(Map<String, String> changed) {
+        return new LinkSpec(
+                source, new SourceProperties(changed), topics, excludedTopics, throttleBytesPerSecond, synced);
+    }
+
     public LinkSpec withThrottle(long bytesPerSecond) {
         return new LinkSpec(source, properties, topics, excludedTopics, bytesPerSecond, synced);
     }

@@ -13,9 +13,15 @@ public record Promotion(String link, List<Topic> promoted, List<SkippedTopic> no
 
     public static final String IN_PROGRESS = "its promotion is still in progress; run the command again to wait for it";
 
-/// @param identical true if all records and group offsets were compared with the source's, and none is missing
-/// @param differences what differed besides the end offsets, or was not compared
-public record Topic(String topic, long timeMs, boolean forced, List<Partition> partitions, Optional<Boolean> identical, List<String> differences) {}
+    /// @param identical true if all records and group offsets were compared with the source's, and none is missing
+    /// @param differences what differed besides the end offsets, or was not compared
+    public record Topic(
+            String topic,
+            long timeMs,
+            boolean forced,
+            List<Partition> partitions,
+            Optional<Boolean> identical,
+            List<String> differences) {}
 
     /// @param endOffset where the source's records end in this cluster, exclusive
     /// @param lostRecords the offsets that the source had from `endOffset` on; empty if it did not respond
@@ -29,9 +35,12 @@ public record Topic(String topic, long timeMs, boolean forced, List<Partition> p
             Optional<Long> lastKnownLag,
             int abortedTransactions) {}
 
-    public boolean isInProgress() { return !isComplete() && notPromoted.stream().allMatch(topic -> topic.cause().equals(IN_PROGRESS)); }
+    public boolean isInProgress() {
+        return !isComplete()
+                && notPromoted.stream().allMatch(topic -> topic.cause().equals(IN_PROGRESS));
+    }
 
-public boolean isComplete() {
+    public boolean isComplete() {
         return notPromoted.isEmpty();
     }
 }

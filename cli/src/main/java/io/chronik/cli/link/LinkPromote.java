@@ -40,7 +40,11 @@ final class LinkPromote extends LinkClientCommand {
                     + " what was lost.")
     private boolean force;
 
-@Option(names = "--skip-verify", description = "Compare only end offsets and group offsets, not every record. For large topics that" + " `link verify` has compared beforehand.") private boolean skipVerify;
+    @Option(
+            names = "--skip-verify",
+            description = "Compare only end offsets and group offsets, not every record. For large topics that"
+                    + " `link verify` has compared beforehand.")
+    private boolean skipVerify;
 
     @Option(
             names = "--wait",
@@ -53,7 +57,9 @@ final class LinkPromote extends LinkClientCommand {
     int run(LinkClient links) {
         long startNs = System.nanoTime();
         Promotion promotion = PromotionAttempts.repeat(
-                () -> links.promote(name, topics.patterns(), force, skipVerify), () -> pauseBeforeRetry(startNs), output::warn);
+                () -> links.promote(name, topics.patterns(), force, skipVerify),
+                () -> pauseBeforeRetry(startNs),
+                output::warn);
         output.show(promotion, out -> PromotionText.print(promotion, out));
         promotion.warnings().forEach(output::warn);
         if (promotion.isComplete()) return 0;

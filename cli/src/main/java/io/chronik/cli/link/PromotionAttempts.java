@@ -12,9 +12,10 @@ import org.apache.kafka.common.errors.RetriableException;
 
 /// Repeats a promotion, which is idempotent, until it is complete.
 final class PromotionAttempts {
-    private static final String COMPARING = "still comparing the records with the source; to skip that, run the command with --skip-verify";
+    private static final String COMPARING =
+            "still comparing the records with the source; to skip that, run the command with --skip-verify";
 
-private PromotionAttempts() {}
+    private PromotionAttempts() {}
 
     /// Returns or throws the outcome of the last attempt.
     ///
@@ -25,7 +26,9 @@ private PromotionAttempts() {}
         while (true) {
             try {
                 Promotion promotion = attempt.get();
-                if (promotion.isInProgress()) { if (warned.add(COMPARING)) warn.accept(COMPARING); } else if (promotion.isComplete() || !pause.getAsBoolean()) return promotion;
+                if (promotion.isInProgress()) {
+                    if (warned.add(COMPARING)) warn.accept(COMPARING);
+                } else if (promotion.isComplete() || !pause.getAsBoolean()) return promotion;
             } catch (Failure failure) {
                 if (!isTransient(failure) || !pause.getAsBoolean()) throw failure;
                 String warning = "retrying: " + failure.getMessage();

@@ -17,7 +17,9 @@ final class PromotionText {
             table.row(topic.topic(), "promoted", losses(topic).orElse("nothing was lost"));
         promotion.notPromoted().forEach(topic -> table.row(topic.topic(), "not promoted", topic.cause()));
         table.print(out);
-        if (promotion.promoted().stream().flatMap(topic -> topic.partitions().stream()).allMatch(PromotionText::isWhole)) return;
+        if (promotion.promoted().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(PromotionText::isWhole)) return;
         out.println();
         lossesByPartition(promotion).print(out);
     }
@@ -39,13 +41,16 @@ final class PromotionText {
             losses.add("the source's end is unknown for " + LinkText.count(unknown, "partition")
                     + ", so any later records there are lost");
         losses.addAll(topic.differences());
-if (losses.isEmpty() && !topic.identical().orElse(false)) losses.add("the end offsets are equal; compare the rest with chronik link verify");
-return losses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", losses));
+        if (losses.isEmpty() && !topic.identical().orElse(false))
+            losses.add("the end offsets are equal; compare the rest with chronik link verify");
+        return losses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", losses));
     }
 
-    private static boolean isWhole(Promotion.Partition partition) { return partition.lostRecords().orElse(-1L) == 0 && partition.abortedTransactions() == 0; }
+    private static boolean isWhole(Promotion.Partition partition) {
+        return partition.lostRecords().orElse(-1L) == 0 && partition.abortedTransactions() == 0;
+    }
 
-private static Table lossesByPartition(Promotion promotion) {
+    private static Table lossesByPartition(Promotion promotion) {
         Table table =
                 new Table("TOPIC", "PARTITION", "END-OFFSET", "SOURCE-END", "LOST-RECORDS", "ABORTED-TRANSACTIONS");
         for (Promotion.Topic topic : promotion.promoted()) {

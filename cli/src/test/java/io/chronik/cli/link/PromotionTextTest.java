@@ -26,13 +26,16 @@ class PromotionTextTest {
                 .startsWith("lost at least 5 records");
     }
 
-    @Test void equalEndOffsetsAreNoProof() {
-var topic = new Promotion.Topic("orders", 0, false, List.of(), Optional.empty(), List.of());
+    @Test
+    void equalEndOffsetsAreNoProof() {
+        var topic = new Promotion.Topic("orders", 0, false, List.of(), Optional.empty(), List.of());
 
-assertThat(PromotionText.losses(topic).orElseThrow()).contains("chronik link verify"); }
+        assertThat(PromotionText.losses(topic).orElseThrow()).contains("chronik link verify");
+    }
 
-private static Optional<String> losses(Optional<Long> lost, Optional<Long> lastKnownLag, int aborted) {
+    private static Optional<String> losses(Optional<Long> lost, Optional<Long> lastKnownLag, int aborted) {
         var partition = new Promotion.Partition(0, 10, lost.map(count -> 10 + count), lost, lastKnownLag, aborted);
-        return PromotionText.losses(new Promotion.Topic("orders", 0, true, List.of(partition), Optional.of(true), List.of()));
+        return PromotionText.losses(
+                new Promotion.Topic("orders", 0, true, List.of(partition), Optional.of(true), List.of()));
     }
 }

@@ -48,9 +48,10 @@ public record LinkRoutes(ClientPool clients) {
     private static final Parameter DRY_RUN = Parameter.flag("dryRun", "Only returns what the link would copy.");
     private static final Parameter FORCE = Parameter.flag("force", "Promotes even if records are lost.");
 
-    private static final Parameter SKIP_VERIFY = Parameter.flag("skipVerify", "Compares only end offsets and group offsets, not every record.");
+    private static final Parameter SKIP_VERIFY =
+            Parameter.flag("skipVerify", "Compares only end offsets and group offsets, not every record.");
 
-private record LinkRow(LinkSummary link, Optional<Long> lagRecords, Optional<Double> lagSeconds) {}
+    private record LinkRow(LinkSummary link, Optional<Long> lagRecords, Optional<Double> lagSeconds) {}
 
     public List<Route> routes() {
         return List.of(
@@ -120,7 +121,8 @@ private record LinkRow(LinkSummary link, Optional<Long> lagRecords, Optional<Dou
     }
 
     private Promotion promote(Call call) {
-        return send(call, links -> links.promote(name(call), selected(call), FORCE.isSet(call), SKIP_VERIFY.isSet(call)));
+        return send(
+                call, links -> links.promote(name(call), selected(call), FORCE.isSet(call), SKIP_VERIFY.isSet(call)));
     }
 
     private void delete(Call call) {

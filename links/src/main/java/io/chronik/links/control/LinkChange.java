@@ -1,9 +1,9 @@
 package io.chronik.links.control;
 
-import java.util.Optional;
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkSpec;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// What a node asks the controller to decide about a link, once it has checked the request against the source. Each

@@ -56,7 +56,9 @@ public final class LinkChanges {
             case LinkChange.Fail(Uuid topicId, String cause) -> MirrorTransitions.fail(image, topicId, cause);
             case LinkChange.BeginPromotion(List<Uuid> topicIds, boolean force, var skipVerify) ->
                 topicIds.stream()
-                        .flatMap(topicId -> MirrorTransitions.beginPromotion(image, topicId, force, skipVerify.orElse(false)).stream())
+                        .flatMap(topicId ->
+                                MirrorTransitions.beginPromotion(image, topicId, force, skipVerify.orElse(false))
+                                        .stream())
                         .toList();
             case LinkChange.PromoteLink(String name) -> promoteLink(image, LinkDefinitions.existing(image, name));
             case LinkChange.Delete(String name, Uuid id) -> LinkDefinitions.delete(image, name, id);

@@ -5,7 +5,8 @@ import io.chronik.admin.link.LinkSpec;
 import io.chronik.admin.link.SourceProperties;
 import io.chronik.admin.link.Synced;
 import io.chronik.admin.link.TopicPatterns;
-import io.chronik.links.source.InvalidSourceConfig;
+import io.chronik.links.secret.LinkCredentials;
+import io.chronik.links.secret.SealedProperties;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
 /// Turns what a client asks for into a valid [Link]. Pure. A rejection is an `ApiException` without secrets.
@@ -52,8 +52,8 @@ public final class LinkSpecs {
 
     /// Otherwise anyone who may alter a link could read its password, by pointing the link at a server of their own.
     private static void checkNewAddress(Link link, String address) {
-        SourceConfig stored = sourceConfig(link);
-        if (stored.sendsSecret()
+        SourceConfig stored = visibleConfig(link);
+        if (SealedProperties.of(link).map(SealedProperties::sendsSecret).orElse(stored.sendsSecret())
                 && !stored.addresses()
                         .containsAll(sourceConfig(address, Map.of()).addresses())) {
             throw new InvalidRequestException("The link " + link.name() + " does not send its stored credentials to a"
@@ -68,16 +68,20 @@ public final class LinkSpecs {
         return topic -> included.selects(topic) && !excluded.matches(topic);
     }
 
-    public static SourceConfig sourceConfig(Link link) {
+    /// How the link connects, without secrets.
+    public static String summary(Link link) {
+        return SealedProperties.of(link)
+                .map(SealedProperties::summary)
+                .orElseGet(() -> visibleConfig(link).summary());
+    }
+
+    private static SourceConfig visibleConfig(Link link) {
         return sourceConfig(link.source().bootstrapServers(), link.source().revealProperties());
     }
 
+    /// Encrypted properties are left out. The node that encrypted them has checked them.
     private static SourceConfig sourceConfig(String address, Map<String, String> properties) {
-        try {
-            return SourceConfig.of(address, properties);
-        } catch (InvalidSourceConfig invalid) {
-            throw new InvalidConfigurationException(invalid.getMessage());
-        }
+        return LinkCredentials.config(address, SealedProperties.in(properties).isPresent() ? Map.of() : properties);
     }
 
     private static LinkSource source(String address, String clusterId, Map<String, String> properties) {

@@ -1,6 +1,7 @@
 package io.chronik.links.fetch;
 
 import io.chronik.links.mirror.MirrorFailure;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.InvalidSourceConfig;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.source.SourceFailure;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,10 +183,10 @@ final class LinkFetcher implements MirrorTask.Listener {
     private void openSession() {
         if (source == null) return;
         try {
-            SourceConfig config = SourceConfig.of(source.bootstrapServers(), source.revealProperties());
+            SourceConfig config = new LinkCredentials(cluster).configOf(source);
             session = new SourceSession(
                     config, "chronik-link-" + link, source.clusterId(), tasks.all(), throttle, budget);
-        } catch (InvalidSourceConfig | SourceFailure unusable) {
+        } catch (InvalidConfigurationException | InvalidSourceConfig | SourceFailure unusable) {
             fail(String.valueOf(unusable.getMessage()));
         }
     }

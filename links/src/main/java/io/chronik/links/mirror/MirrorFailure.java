@@ -36,9 +36,11 @@ public record MirrorFailure(Cause cause, long fromOffset, long toOffset, String 
     }
 
     /// The cause that a promotion gives to a mirror whose records differ.
-public static String differs(int partition, long offset, String reason) { return "Partition " + partition + " differs from the source at offset " + offset + ": " + reason + "." + REMEDY; }
+    public static String differs(int partition, long offset, String reason) {
+        return "Partition " + partition + " differs from the source at offset " + offset + ": " + reason + "." + REMEDY;
+    }
 
-static MirrorFailure recreated(Uuid before, Uuid now, long endOffset) {
+    static MirrorFailure recreated(Uuid before, Uuid now, long endOffset) {
         return new MirrorFailure(
                 Cause.RECREATED,
                 0,

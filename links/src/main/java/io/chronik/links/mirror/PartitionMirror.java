@@ -98,7 +98,7 @@ public final class PartitionMirror {
     }
 
     private MirrorStep fetch(long offset) {
-        
+
         fetchOffset = offset;
         return new MirrorStep.Fetch(offset);
     }
@@ -157,8 +157,9 @@ public final class PartitionMirror {
             return scan.onRead(batches, endOffset, log());
         }
         // The first batch may begin below the log start offset, so the gap before it is not known yet.
-if (!batches.hasRemaining() && fetchOffset > log().endOffset() && fetchOffset < fetched.highWatermark()) return Optional.empty();
-boolean hasCopied = log().startOffset() < log().endOffset();
+        if (!batches.hasRemaining() && fetchOffset > log().endOffset() && fetchOffset < fetched.highWatermark())
+            return Optional.empty();
+        boolean hasCopied = log().startOffset() < log().endOffset();
         if (hasCopied && batches.hasRemaining() && BatchHeader.leaderEpoch(batches, 0) > knownEpoch) {
             verified = false;
             return Optional.empty();
@@ -167,12 +168,14 @@ boolean hasCopied = log().startOffset() < log().endOffset();
     }
 
     /// Reports a source that keeps returning no records below its end.
- private @Nullable String withheld(SourceFetch fetched) {
- long nowMs = partition.lane().nowMs();
- if (fetched.records().sizeInBytes() > 0 || fetched.highWatermark() <= fetchOffset) withheldSinceMs = NEVER;
- else if (withheldSinceMs == NEVER && fetched.exhaustive()) withheldSinceMs = nowMs;
- if (withheldSinceMs == NEVER || nowMs - withheldSinceMs < WITHHELD_REPORT_MS) return null;
- return "the source returns no records from offset " + fetchOffset + " on, although its log goes on; check its" + " tiered storage, or produce a record there if compaction has removed the end of the log"; }
+    private @Nullable String withheld(SourceFetch fetched) {
+        long nowMs = partition.lane().nowMs();
+        if (fetched.records().sizeInBytes() > 0 || fetched.highWatermark() <= fetchOffset) withheldSinceMs = NEVER;
+        else if (withheldSinceMs == NEVER && fetched.exhaustive()) withheldSinceMs = nowMs;
+        if (withheldSinceMs == NEVER || nowMs - withheldSinceMs < WITHHELD_REPORT_MS) return null;
+        return "the source returns no records from offset " + fetchOffset + " on, although its log goes on; check its"
+                + " tiered storage, or produce a record there if compaction has removed the end of the log";
+    }
 
     private Optional<MirrorFailure> copy(ByteBuffer batches, long endOffset) {
         attached |= fetchOffset == log().endOffset();
@@ -200,7 +203,7 @@ boolean hasCopied = log().startOffset() < log().endOffset();
         if (verdict == BatchComparison.Verdict.CORRUPT) return Optional.of(corrupt);
         if (GapBatch.isAt(batch, 0)) return copy(batch.slice(0, 0), endOffset);
         boolean isDeleted = verdict == BatchComparison.Verdict.UNKNOWN && source.startOffset >= log().endOffset();
-if (verdict != BatchComparison.Verdict.SAME && !isDeleted) {
+        if (verdict != BatchComparison.Verdict.SAME && !isDeleted) {
             return Optional.of(MirrorFailure.diverged(offset, log().endOffset()));
         }
         ByteBuffer rest;

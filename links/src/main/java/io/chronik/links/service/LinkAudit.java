@@ -27,7 +27,11 @@ final class LinkAudit {
                 List.of(of("link paused", errorCode, name).with("topics", topics));
             case LinkRequest.ResumeLink(String name, List<String> topics) ->
                 List.of(of("link resumed", errorCode, name).with("topics", topics));
-            case LinkRequest.PromoteLink(String name, List<String> topics, boolean force, Optional<Boolean> skipVerify) ->
+            case LinkRequest.PromoteLink(
+                    String name,
+                    List<String> topics,
+                    boolean force,
+                    Optional<Boolean> skipVerify) ->
                 List.of(withPresent(of("link promotion requested", errorCode, name), "skipVerify", skipVerify)
                         .with("topics", topics)
                         .with("force", force));

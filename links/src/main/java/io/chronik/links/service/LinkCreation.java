@@ -2,10 +2,12 @@ package io.chronik.links.service;
 
 import io.chronik.admin.link.LinkPlan;
 import io.chronik.admin.link.LinkRequest.CreateLink;
+import io.chronik.admin.link.LinkSpec;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.control.LinkSpecs;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.survey.LinkPlanner;
 import io.chronik.links.survey.SourceConnection;
@@ -30,15 +32,20 @@ record LinkCreation(ClusterContext cluster) {
         String name = request.name();
         LinkDefinitions.checkNew(cluster.metadata().image(), name);
         Uuid id = Uuid.randomUuid();
-        SourceConfig config = LinkSpecs.sourceConfig(LinkSpecs.create(name, id, request.spec(), ""));
+        LinkSpec spec = request.spec();
+        SourceConfig config =
+                LinkCredentials.config(spec.source(), spec.properties().values());
+        var _ = LinkSpecs.create(name, id, spec, "");
         String clusterId = SourceConnection.identify(config, name);
         if (clusterId.equals(cluster.metadata().clusterId())) {
             throw new InvalidConfigurationException("The source " + config.bootstrapServers() + " has the id of this"
                     + " cluster (" + clusterId + "). A link cannot copy a cluster to itself.");
         }
-        LinkPlan plan = plan(LinkSpecs.create(name, id, request.spec(), clusterId), config);
+        LinkPlan plan = plan(LinkSpecs.create(name, id, spec, clusterId), config);
         if (request.dryRun()) return plan;
-        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.Create(name, id, request.spec(), clusterId));
+        LinkSpec sealed = spec.withProperties(new LinkCredentials(cluster)
+                .seal(spec.source(), spec.properties().values()));
+        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.Create(name, id, sealed, clusterId));
         Countdown patience = Countdown.ofMs(TOPICS_MS);
         boolean isWaiting = true;
         while (isWaiting) isWaiting = !hasTopics(plan) && patience.pause();

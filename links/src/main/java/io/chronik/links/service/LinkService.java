@@ -1,6 +1,7 @@
 package io.chronik.links.service;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkRequest;
 import io.chronik.admin.link.LinkRequest.AlterLink;
@@ -19,6 +20,7 @@ import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
@@ -103,13 +105,16 @@ record LinkService(ClusterContext cluster, MirrorProgressReader progress)
     /// A new address or new credentials are tried first, so that a mistake does not stop a working link.
     private LinkSummary alter(AlterLink request) {
         Link before = LinkDefinitions.existing(image(), request.name());
-        Link after = LinkSpecs.alter(before, request.alteration());
+        LinkCredentials credentials = new LinkCredentials(cluster);
+        LinkAlteration sealed = request.alteration()
+                .mapProperties(plain -> credentials.seal(before.source().bootstrapServers(), plain));
+        Link after = LinkSpecs.alter(before, sealed);
         if (!after.source().equals(before.source())) {
-            SourceConfig config = LinkSpecs.sourceConfig(after);
+            SourceConfig config = credentials.configOf(after.source());
             SourceConnection.checkCluster(
                     config, before.source().clusterId(), SourceConnection.identify(config, before.name()));
         }
-        return change(request.name(), new LinkChange.Alter(request.name(), request.alteration()));
+        return change(request.name(), new LinkChange.Alter(request.name(), sealed));
     }
 
     private LinkSummary delete(String name) {

@@ -43,7 +43,7 @@ final class LinkViews {
                 link.name(),
                 link.source().bootstrapServers(),
                 link.source().clusterId(),
-                LinkSpecs.sourceConfig(link).summary(),
+                LinkSpecs.summary(link),
                 state(link),
                 link.topics(),
                 link.excludedTopics(),
@@ -80,7 +80,13 @@ final class LinkViews {
                     known(cutover.lastKnownLag()),
                     cutover.abortedTransactions()));
         }
-        return Optional.of(new Promotion.Topic(mirror.topic(), promoted.timeMs(), promoted.forced(), partitions, promoted.differences().map(all -> all.isEmpty() && !promoted.forced()), promoted.differences().orElse(List.of())));
+        return Optional.of(new Promotion.Topic(
+                mirror.topic(),
+                promoted.timeMs(),
+                promoted.forced(),
+                partitions,
+                promoted.differences().map(all -> all.isEmpty() && !promoted.forced()),
+                promoted.differences().orElse(List.of())));
     }
 
     /// The health findings: for each link at most one about failed topics, and one about other problems.

@@ -1,6 +1,5 @@
 package io.chronik.links.service;
 
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.admin.link.LinkRequest.PromoteLink;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
@@ -9,7 +8,9 @@ import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.control.PromotionCheck;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.links.LinkDefinitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -31,15 +32,17 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
     Promotion promote() {
         Link link = LinkDefinitions.existing(image(), request.name());
         List<Mirror> mirrors = LinkChanges.selected(image(), link.name(), request.topics());
-        if (request.skipVerify().orElse(false)) MetadataVersions.require(image(), MetadataVersions.FAULT_TOLERANCE, "--skip-verify");
-boolean isWholeLink = request.topics().isEmpty();
+        if (request.skipVerify().orElse(false))
+            MetadataVersions.require(image(), MetadataVersions.FAULT_TOLERANCE, "--skip-verify");
+        boolean isWholeLink = request.topics().isEmpty();
         if (!request.force()) {
-            List<SkippedTopic> obstacles =
-                    new PromotionReadiness(image(), link, progress).obstacles(mirrors, isWholeLink);
+            List<SkippedTopic> obstacles = new PromotionReadiness(image(), link, progress, new LinkCredentials(cluster))
+                    .obstacles(mirrors, isWholeLink);
             if (!obstacles.isEmpty()) return new Promotion(link.name(), promoted(mirrors), obstacles, List.of());
         }
         List<Uuid> topicIds = mirrors.stream().map(Mirror::topicId).toList();
-        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force(), request.skipVerify()));
+        LinkChanges.DECISION.await(
+                cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force(), request.skipVerify()));
         ClusterImage ended = awaitEnd(mirrors);
         List<Mirror> now = current(ended, mirrors);
         List<SkippedTopic> notPromoted = now.stream()

@@ -6,6 +6,7 @@ import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.control.MirrorProgressReader.Rows;
 import io.chronik.links.control.PromotionCheck;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 
 /// Watches the source and the mirrors for a moment, to tell whether a promotion would lose anything. Copying continues
 /// meanwhile. The supervisor compares both sides again once it has stopped.
-record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader progress) {
+record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader progress, LinkCredentials credentials) {
     /// How long the source must receive nothing. A producer that pauses for longer goes unnoticed until it writes
     /// again, which the link then warns of.
     private static final long STILL_MS = 1_000;
@@ -76,7 +77,7 @@ record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader pr
     }
 
     private Map<String, SourceTopic> sourceTopics(List<Mirror> mirrors) {
-        SourceConfig config = LinkSpecs.sourceConfig(link);
+        SourceConfig config = credentials.configOf(link.source());
         Set<String> names = Set.copyOf(mirrors.stream().map(Mirror::topic).toList());
         try {
             SourceConnection.checkCluster(

@@ -1,41 +1,55 @@
 package io.chronik.links.supervisor;
 
-import java.util.HashMap;
-import io.chronik.metadata.Command;
-import java.util.Map;
 import io.chronik.metadata.ClusterImage;
-import org.jspecify.annotations.Nullable;
-import io.chronik.metadata.MetadataVersions;
-import java.util.List;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.CopiedOffset.Key;
-import io.chronik.metadata.controller.Decision;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The group offsets that a link has copied. They are kept in the metadata for the next controller, once the
 /// cluster is finalized. The methods block. One thread uses it.
 final class CopiedOffsets {
- /// Bounds the memory on each node. A new controller moves the other offsets only forwards.
- private static final int MAX_STORED = 50_000;
+    /// Bounds the memory on each node. A new controller moves the other offsets only forwards.
+    private static final int MAX_STORED = 50_000;
 
- private @Nullable Map<Key, CopiedOffset> known;
+    private @Nullable Map<Key, CopiedOffset> known;
 
- /// The caller changes the result, and calls [#store] before it commits an offset.
- Map<Key, CopiedOffset> load(LinkDecisions decisions) {
- if (known == null) known = new HashMap<>(decisions.<Map<Key, CopiedOffset>>decide(context -> Decision.none(stored(context.newest(), decisions))));
- return known; }
+    /// The caller changes the result, and calls [#store] before it commits an offset.
+    Map<Key, CopiedOffset> load(LinkDecisions decisions) {
+        if (known == null)
+            known = new HashMap<>(decisions.<Map<Key, CopiedOffset>>decide(
+                    context -> Decision.none(stored(context.newest(), decisions))));
+        return known;
+    }
 
- void store(LinkDecisions decisions) {
- ClusterImage image = decisions.cluster().metadata().image();
- if (MetadataVersions.finalized(image) < MetadataVersions.FAULT_TOLERANCE) return;
- List<Command> commands = LinkCommand.TrackLinkOffsets.of(decisions.link().name(), changes(stored(image, decisions), load(decisions)));
- if (!commands.isEmpty()) decisions.commit(_ -> commands); }
+    void store(LinkDecisions decisions) {
+        ClusterImage image = decisions.cluster().metadata().image();
+        if (MetadataVersions.finalized(image) < MetadataVersions.FAULT_TOLERANCE) return;
+        List<Command> commands = LinkCommand.TrackLinkOffsets.of(
+                decisions.link().name(), changes(stored(image, decisions), load(decisions)));
+        if (!commands.isEmpty()) decisions.commit(_ -> commands);
+    }
 
- private static Map<Key, CopiedOffset> changes(Map<Key, CopiedOffset> stored, Map<Key, CopiedOffset> wanted) {
- Map<Key, CopiedOffset> changes = new HashMap<>();
- stored.forEach((key, offset) -> { CopiedOffset next = wanted.getOrDefault(key, CopiedOffset.FORGOTTEN); if (!next.equals(offset)) changes.put(key, next); });
- wanted.entrySet().stream().filter(entry -> !stored.containsKey(entry.getKey())).limit(Math.max(0, MAX_STORED - stored.size())).forEach(entry -> changes.put(entry.getKey(), entry.getValue()));
- return changes; }
+    private static Map<Key, CopiedOffset> changes(Map<Key, CopiedOffset> stored, Map<Key, CopiedOffset> wanted) {
+        Map<Key, CopiedOffset> changes = new HashMap<>();
+        stored.forEach((key, offset) -> {
+            CopiedOffset next = wanted.getOrDefault(key, CopiedOffset.FORGOTTEN);
+            if (!next.equals(offset)) changes.put(key, next);
+        });
+        wanted.entrySet().stream()
+                .filter(entry -> !stored.containsKey(entry.getKey()))
+                .limit(Math.max(0, MAX_STORED - stored.size()))
+                .forEach(entry -> changes.put(entry.getKey(), entry.getValue()));
+        return changes;
+    }
 
- private static Map<Key, CopiedOffset> stored(ClusterImage image, LinkDecisions decisions) { return image.links().syncOf(decisions.link().name()).offsets(); }
+    private static Map<Key, CopiedOffset> stored(ClusterImage image, LinkDecisions decisions) {
+        return image.links().syncOf(decisions.link().name()).offsets();
+    }
 }

@@ -1,11 +1,11 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.LinkSync.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,8 +25,6 @@ import org.apache.kafka.common.TopicPartition;
 final class GroupOffsetSync {
     /// Where the source's records end in a partition here.
     record End(long offset, boolean isPromoted) {}
-
-    
 
     private final LocalGroups local;
     private final CopiedOffsets copied = new CopiedOffsets();
@@ -49,7 +47,10 @@ final class GroupOffsetSync {
                 groups.stream().filter(group -> !offsets.containsKey(group)).toList();
         if (!denied.isEmpty()) problems.add(ofGroups(denied, SourceGroups.UNREADABLE));
         ClusterImage image = decisions.cluster().metadata().image();
-copied.load(decisions).keySet().removeIf(known -> !offsets.containsKey(known.group()) || image.topic(known.topic()).isEmpty());
+        copied.load(decisions)
+                .keySet()
+                .removeIf(known -> !offsets.containsKey(known.group())
+                        || image.topic(known.topic()).isEmpty());
         SortedSet<String> behind = commit(decisions, clamped(offsets, ends), ends);
         if (!behind.isEmpty()) {
             problems.add(ofGroups(
@@ -104,7 +105,10 @@ copied.load(decisions).keySet().removeIf(known -> !offsets.containsKey(known.gro
     }
 
     /// Returns the groups that keep an offset below the source's.
-    private SortedSet<String> commit(LinkDecisions decisions, Map<String, Map<TopicPartition, OffsetAndMetadata>> targets, Map<TopicPartition, End> ends) {
+    private SortedSet<String> commit(
+            LinkDecisions decisions,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> targets,
+            Map<TopicPartition, End> ends) {
         SortedSet<String> behind = new TreeSet<>();
         if (targets.isEmpty()) return behind;
         Map<String, Usage> usage = local.usage();
@@ -115,7 +119,8 @@ copied.load(decisions).keySet().removeIf(known -> !offsets.containsKey(known.gro
             var key = new CopiedOffset.Key(group, partition.topic(), partition.partition());
             OffsetAndMetadata here = present.getOrDefault(group, Map.of()).get(partition);
             Usage used = usage.getOrDefault(group, Usage.NEVER);
-var next = new CopiedOffset(target.offset(), (here == null ? target : here).offset(), used == Usage.EARLIER);
+            var next =
+                    new CopiedOffset(target.offset(), (here == null ? target : here).offset(), used == Usage.EARLIER);
             boolean isPromoted = Objects.requireNonNull(ends.get(partition)).isPromoted();
             if (used == Usage.NOW) agreements.remove(key);
             switch (OffsetCopy.decide(target.offset(), here, agreements.get(key), used, isPromoted)) {
@@ -129,7 +134,8 @@ var next = new CopiedOffset(target.offset(), (here == null ? target : here).offs
                 }
             }
         }));
-        copied.store(decisions); local.commit(commits);
+        copied.store(decisions);
+        local.commit(commits);
         return behind;
     }
 

@@ -31,7 +31,10 @@ final class LinkProblems {
 
     void set(Job job, List<Problem> problems) {
         List<Problem> kept = new ArrayList<>();
-        problems.stream().limit(MAX_PER_JOB).map(problem -> new Problem(problem.topic(), shortened(problem.text()))).forEach(kept::add);
+        problems.stream()
+                .limit(MAX_PER_JOB)
+                .map(problem -> new Problem(problem.topic(), shortened(problem.text())))
+                .forEach(kept::add);
         if (problems.size() > MAX_PER_JOB)
             kept.add(Problem.ofLink("There are " + (problems.size() - MAX_PER_JOB) + " more problems of this kind."));
         byJob.put(job, kept);
@@ -57,7 +60,8 @@ final class LinkProblems {
     }
 
     /// The text may hold names from the source, and health findings are separated by line ends.
-    static String shortened(String text) { String line = text.replaceAll("\\p{Cc}", " ");
+    static String shortened(String text) {
+        String line = text.replaceAll("\\p{Cc}", " ");
         int end = line.offsetByCodePoints(0, Math.min(MAX_CHARS, line.codePointCount(0, line.length())));
         return end == line.length() ? line : line.substring(0, end) + "...";
     }

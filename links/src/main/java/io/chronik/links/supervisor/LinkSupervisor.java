@@ -1,13 +1,16 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.links.verify.RecordCheck;
+import io.chronik.admin.link.LinkAlteration;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
+import io.chronik.links.verify.RecordCheck;
+import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -19,6 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,14 +57,22 @@ final class LinkSupervisor implements AutoCloseable {
         this.localGroups = new LocalGroups(cluster.client());
         GroupOffsetSync groups = new GroupOffsetSync(localGroups);
         this.follower = new SourceFollower(progress, problems, groups);
-        this.promotions = new PromotionCompleter(progress, problems, groups, follower, new RecordCheck(cluster.client()), new GroupCheck(localGroups));
+        this.promotions = new PromotionCompleter(
+                progress, problems, groups, follower, new RecordCheck(cluster.client()), new GroupCheck(localGroups));
     }
 
     /// Does what is due for `link`, and returns when there is more to do unless the link changes. Blocks.
     Countdown work(Link link) {
         LinkDecisions decisions = new LinkDecisions(cluster, link);
-        if (followed == null) problems.set(Job.GROWTH, SourceGrowth.among(cluster.metadata().image().links().syncOf(link.name()).problems()));
-if (!link.equals(followed)) {
+        if (followed == null)
+            problems.set(
+                    Job.GROWTH,
+                    SourceGrowth.among(cluster.metadata()
+                            .image()
+                            .links()
+                            .syncOf(link.name())
+                            .problems()));
+        if (!link.equals(followed)) {
             followed = link;
             roundsSinceFull = 0;
             nextRound = Countdown.ofMs(0);
@@ -79,8 +92,7 @@ if (!link.equals(followed)) {
         if (!forced.isEmpty()) promotions.force(() -> connect(link, () -> false), decisions, forced);
         List<Mirror> unforced = promoting(link, false);
         if (!unforced.isEmpty()) {
-            promotions.completeIfLossless(
-                    () -> connect(link, () -> isOvertaken(link, unforced)), decisions, unforced);
+            promotions.completeIfLossless(() -> connect(link, () -> isOvertaken(link, unforced)), decisions, unforced);
         }
         // The node that waits for the promotion must get to see its problems before a round clears them.
         if (!forced.isEmpty() || !unforced.isEmpty()) nextRound = Countdown.ofMs(Math.max(intervalMs, 1_000));
@@ -92,6 +104,7 @@ if (!link.equals(followed)) {
         long pauseMs = intervalMs;
         problems.clear(Job.SOURCE, Job.PROMOTION);
         try {
+            encryptCredentials(decisions);
             if (link.state() == Link.State.PAUSED) problems.clear(Job.values());
             else follower.round(connect(link, () -> isOutdated(link)), decisions, roundsSinceFull == 0);
             roundsSinceFull = (roundsSinceFull + 1) % ROUNDS_PER_FULL_ROUND;
@@ -137,22 +150,44 @@ if (!link.equals(followed)) {
     }
 
     /// A comparison gives way to a forced promotion, to a request to skip it, and to the next controller.
-private boolean isOvertaken(Link link, List<Mirror> unforced) { return !promoting(link, true).isEmpty() || !promoting(link, false).equals(unforced) || cluster.metadata().controllerId() != cluster.nodeId(); }
+    private boolean isOvertaken(Link link, List<Mirror> unforced) {
+        return !promoting(link, true).isEmpty()
+                || !promoting(link, false).equals(unforced)
+                || cluster.metadata().controllerId() != cluster.nodeId();
+    }
 
-private List<Mirror> promoting(Link link, boolean forced) {
+    private List<Mirror> promoting(Link link, boolean forced) {
         return MirrorTransitions.liveMirrors(cluster.metadata().image(), link.name()).stream()
                 .filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && state.forced() == forced)
                 .toList();
     }
 
     private SourceConnection connect(Link link, BooleanSupplier isCancelled) {
-        SourceConfig config = LinkSpecs.sourceConfig(link);
+        SourceConfig config = withCredentials(credentials -> credentials.configOf(link.source()));
         if (connection == null || !connection.config().equals(config)) {
             disconnect();
             connection = new SourceConnection(config, link.name());
         }
         connection.cancelWhen(isCancelled);
         return connection;
+    }
+
+    /// For a link from before the cluster was finalized, or before it had the operator's key.
+    private void encryptCredentials(LinkDecisions decisions) {
+        Link link = decisions.link();
+        if (!new LinkCredentials(cluster).isOutdated(link)) return;
+        var sealed = withCredentials(
+                credentials -> credentials.seal(link.source().bootstrapServers(), credentials.reveal(link.source())));
+        Link changed = LinkSpecs.alter(link, LinkAlteration.ofProperties(sealed));
+        decisions.commit(_ -> List.of(new LinkCommand.SetLink(changed)));
+    }
+
+    private <T> T withCredentials(Function<LinkCredentials, T> use) {
+        try {
+            return use.apply(new LinkCredentials(cluster));
+        } catch (InvalidConfigurationException unusable) {
+            throw new SourceProblem(SourceProblem.Kind.OTHER, String.valueOf(unusable.getMessage()));
+        }
     }
 
     private void disconnect() {

@@ -20,19 +20,23 @@ enum OffsetCopy {
         NOW
     }
 
-
     /// Whether a group goes on here where it stopped at the source, or has already done so.
-static boolean continues(long target, @Nullable OffsetAndMetadata local, Usage usage) {
-if (local == null) return false;
-boolean hasConsumed = usage != Usage.NEVER || local.leaderEpoch().isPresent();
-return hasConsumed ? local.offset() >= target : local.offset() == target; }
+    static boolean continues(long target, @Nullable OffsetAndMetadata local, Usage usage) {
+        if (local == null) return false;
+        boolean hasConsumed = usage != Usage.NEVER || local.leaderEpoch().isPresent();
+        return hasConsumed ? local.offset() >= target : local.offset() == target;
+    }
 
-/// @param target the source's offset, but not beyond the end of what is mirrored
+    /// @param target the source's offset, but not beyond the end of what is mirrored
     /// @param local the offset here, if there is one
     /// @param last null if the link does not remember copying it
     /// @param isPromoted whether applications are expected to use the topic here
     static OffsetCopy decide(
-            long target, @Nullable OffsetAndMetadata local, @Nullable CopiedOffset last, Usage usage, boolean isPromoted) {
+            long target,
+            @Nullable OffsetAndMetadata local,
+            @Nullable CopiedOffset last,
+            Usage usage,
+            boolean isPromoted) {
         if (usage == Usage.NOW) return KEEP;
         if (local == null) return isPromoted ? KEEP : COMMIT;
         // Consumers commit with a leader epoch, and a link never does.

@@ -1,7 +1,5 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.links.verify.RecordCheck;
-import io.chronik.metadata.link.MirrorState;
 import io.chronik.admin.Failure;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.MirrorProgressReader;
@@ -12,6 +10,7 @@ import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceTopics;
+import io.chronik.links.verify.RecordCheck;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.controller.links.MirrorTransitions;
@@ -20,6 +19,7 @@ import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,10 +45,19 @@ final class PromotionCompleter {
     private final MirrorProgressReader progress;
     private final LinkProblems problems;
     private final GroupOffsetSync groups;
-    private final SourceFollower follower; private final RecordCheck records; private final GroupCheck groupCheck;
+    private final SourceFollower follower;
+    private final RecordCheck records;
+    private final GroupCheck groupCheck;
 
     PromotionCompleter(
-            MirrorProgressReader progress, LinkProblems problems, GroupOffsetSync groups, SourceFollower follower, RecordCheck records, GroupCheck groupCheck) { this.records = records; this.groupCheck = groupCheck;
+            MirrorProgressReader progress,
+            LinkProblems problems,
+            GroupOffsetSync groups,
+            SourceFollower follower,
+            RecordCheck records,
+            GroupCheck groupCheck) {
+        this.records = records;
+        this.groupCheck = groupCheck;
         this.progress = progress;
         this.problems = problems;
         this.groups = groups;
@@ -59,35 +68,58 @@ final class PromotionCompleter {
     /// why.
     void completeIfLossless(Supplier<SourceConnection> source, LinkDecisions decisions, List<Mirror> mirrors) {
         Rows settled = awaitSettled(mirrors);
-List<Problem> obstacles;
-try { obstacles = attempt(source.get(), decisions, mirrors, settled); }
-catch (SourceProblem problem) { obstacles = List.of(Problem.ofLink(problem.text())); }
-catch (Failure failure) { obstacles = List.of(Problem.ofLink("the group offsets cannot be committed here: " + failure.getMessage())); }
-if (!obstacles.isEmpty()) cancel(decisions, mirrors, obstacles); }
+        List<Problem> obstacles;
+        try {
+            obstacles = attempt(source.get(), decisions, mirrors, settled);
+        } catch (SourceProblem problem) {
+            obstacles = List.of(Problem.ofLink(problem.text()));
+        } catch (Failure failure) {
+            obstacles = List.of(Problem.ofLink("the group offsets cannot be committed here: " + failure.getMessage()));
+        }
+        if (!obstacles.isEmpty()) cancel(decisions, mirrors, obstacles);
+    }
 
-/// Comparing the records can take long, so all that may change meanwhile is checked after it.
-private List<Problem> attempt(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
-source.checkCluster(decisions.link().source().clusterId());
-List<Problem> obstacles = compareRecords(source, decisions, mirrors);
-if (obstacles.isEmpty()) obstacles = obstacles(source, decisions, mirrors, settled);
-if (!obstacles.isEmpty()) return obstacles;
-var ofGroups = groupCheck.compare(source, SourceFollower.ends(mirrors, settled));
-Rows probed = progress.probe(mirrors);
-obstacles = check(mirrors, mirror -> PromotionCheck.ofPartitions(probed.of(mirror)));
-if (obstacles.isEmpty()) complete(decisions, mirrors, mirror -> cutovers(probed.of(mirror), probed.of(mirror)), mirror -> Stream.concat(uncompared(mirror, probed), ofGroups.apply(mirror.topic()).stream()).toList());
-return obstacles; }
+    /// Comparing the records can take long, so all that may change meanwhile is checked after it.
+    private List<Problem> attempt(
+            SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
+        source.checkCluster(decisions.link().source().clusterId());
+        List<Problem> obstacles = compareRecords(source, decisions, mirrors);
+        if (obstacles.isEmpty()) obstacles = obstacles(source, decisions, mirrors, settled);
+        if (!obstacles.isEmpty()) return obstacles;
+        var ofGroups = groupCheck.compare(source, SourceFollower.ends(mirrors, settled));
+        Rows probed = progress.probe(mirrors);
+        obstacles = check(mirrors, mirror -> PromotionCheck.ofPartitions(probed.of(mirror)));
+        if (obstacles.isEmpty())
+            complete(
+                    decisions,
+                    mirrors,
+                    mirror -> cutovers(probed.of(mirror), probed.of(mirror)),
+                    mirror -> Stream.concat(uncompared(mirror, probed), ofGroups.apply(mirror.topic()).stream())
+                            .toList());
+        return obstacles;
+    }
 
-/// A mirror whose records differ has failed.
-private List<Problem> compareRecords(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
-List<Mirror> compared = mirrors.stream().filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && !state.skipsRecords()).toList();
-try {
-Map<Mirror, String> differences = records.differences(source.config(), compared, source::checkCancelled);
-differences.forEach((mirror, cause) -> decisions.commit(context -> MirrorTransitions.failPromotion(context.newest(), mirror.topicId(), cause)));
-return check(mirrors, mirror -> Optional.ofNullable(differences.get(mirror)));
-} catch (Failure failure) { return List.of(Problem.ofLink("the records cannot be compared: " + failure.getMessage())); } }
+    /// A mirror whose records differ has failed.
+    private List<Problem> compareRecords(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        List<Mirror> compared = mirrors.stream()
+                .filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && !state.skipsRecords())
+                .toList();
+        try {
+            Map<Mirror, String> differences = records.differences(source.config(), compared, source::checkCancelled);
+            differences.forEach((mirror, cause) -> decisions.commit(
+                    context -> MirrorTransitions.failPromotion(context.newest(), mirror.topicId(), cause)));
+            return check(mirrors, mirror -> Optional.ofNullable(differences.get(mirror)));
+        } catch (Failure failure) {
+            return List.of(Problem.ofLink("the records cannot be compared: " + failure.getMessage()));
+        }
+    }
 
-private Stream<String> uncompared(Mirror mirror, Rows rows) {
-return rows.of(mirror).stream().allMatch(row -> records.comparedEnd(mirror, row.partition()) >= row.logEndOffset()) ? Stream.empty() : Stream.of("the records were not compared; run chronik link verify"); }
+    private Stream<String> uncompared(Mirror mirror, Rows rows) {
+        return rows.of(mirror).stream()
+                        .allMatch(row -> records.comparedEnd(mirror, row.partition()) >= row.logEndOffset())
+                ? Stream.empty()
+                : Stream.of("the records were not compared; run chronik link verify");
+    }
 
     /// Promotes `mirrors` with whatever they have. The source is used as far as it responds.
     void force(Supplier<SourceConnection> source, LinkDecisions decisions, List<Mirror> mirrors) {
@@ -199,12 +231,17 @@ return rows.of(mirror).stream().allMatch(row -> records.comparedEnd(mirror, row.
         return cutovers;
     }
 
-    private void complete(LinkDecisions decisions, List<Mirror> mirrors, Function<Mirror, List<Cutover>> cutovers, Function<Mirror, List<String>> differences) { long nowMs = System.currentTimeMillis();
+    private void complete(
+            LinkDecisions decisions,
+            List<Mirror> mirrors,
+            Function<Mirror, List<Cutover>> cutovers,
+            Function<Mirror, List<String>> differences) {
+        long nowMs = System.currentTimeMillis();
         commit(
                 decisions,
                 mirrors,
-                (image, mirror) ->
-                        MirrorTransitions.completePromotion(image, mirror.topicId(), cutovers.apply(mirror), differences.apply(mirror), nowMs));
+                (image, mirror) -> MirrorTransitions.completePromotion(
+                        image, mirror.topicId(), cutovers.apply(mirror), differences.apply(mirror), nowMs));
     }
 
     private void cancel(LinkDecisions decisions, List<Mirror> mirrors, List<Problem> obstacles) {

@@ -20,10 +20,14 @@ import org.apache.kafka.common.TopicPartition;
 final class SourceGrowth {
     private static final String GROWN = "The source has grown since ";
 
-private SourceGrowth() {}
+    private SourceGrowth() {}
 
-/// What an earlier controller has found. The source may no longer be there to ask.
-static List<Problem> among(List<Problem> stored) { return stored.stream().filter(problem -> problem.text().startsWith(GROWN)).toList(); }
+    /// What an earlier controller has found. The source may no longer be there to ask.
+    static List<Problem> among(List<Problem> stored) {
+        return stored.stream()
+                .filter(problem -> problem.text().startsWith(GROWN))
+                .toList();
+    }
 
     /// Blocks. `topics` must have the source topic of each of `mirrors`. Empty if a leader at the source is
     /// unavailable, which is no reason to stop following the rest.

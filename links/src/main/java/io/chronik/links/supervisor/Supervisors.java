@@ -2,6 +2,7 @@ package io.chronik.links.supervisor;
 
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.metadata.link.Link;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
@@ -16,11 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs a virtual thread for each link. On the controller it drives the link's [LinkSupervisor]; on the other nodes it
-/// only waits to take over. Thread-safe.
+/// keeps the link's key, and waits to take over. Thread-safe.
 public final class Supervisors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisors.class);
 
     private static final long CONTROLLER_CHECK_MS = 200;
+    private static final long KEY_CHECK_MS = 5_000;
     private static final long AFTER_BUG_MS = 10_000;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -49,7 +51,12 @@ public final class Supervisors implements AutoCloseable {
         Semaphore changes = new Semaphore(0);
         Thread thread = Thread.ofVirtual().name("chronik-link-" + name).start(() -> {
             try {
+                Countdown keyCheck = Countdown.ofMs(0);
                 while (current(name, id).isPresent()) {
+                    if (keyCheck.isOver()) {
+                        current(name, id).ifPresent(new LinkCredentials(cluster)::replicate);
+                        keyCheck = Countdown.ofMs(KEY_CHECK_MS);
+                    }
                     if (isController()) supervise(name, id, changes);
                     await(changes, CONTROLLER_CHECK_MS);
                 }

@@ -78,9 +78,11 @@ public final class SourceConnection implements AutoCloseable {
         isCancelled = condition;
     }
 
-    public void checkCancelled() { if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) throw new CancellationException(); }
+    public void checkCancelled() {
+        if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) throw new CancellationException();
+    }
 
-Admin admin() {
+    Admin admin() {
         return admin;
     }
 

@@ -1,8 +1,5 @@
 package io.chronik.links.survey;
 
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
 import java.util.Collection;
@@ -12,10 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
@@ -47,11 +47,17 @@ public record SourceGroups(SourceConnection source) {
     }
 
     /// The topics in which a share group has a start offset.
-public Set<String> topicsOfShareGroup(String group) {
-var result = source.admin().listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()), new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
-return source.await(result.partitionsToOffsetInfo(group)).keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()); }
+    public Set<String> topicsOfShareGroup(String group) {
+        var result = source.admin()
+                .listShareGroupOffsets(
+                        Map.of(group, new ListShareGroupOffsetsSpec()),
+                        new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        return source.await(result.partitionsToOffsetInfo(group)).keySet().stream()
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+    }
 
-/// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
+    /// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
     /// left out.
     public Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(List<String> groups, boolean stableOnly) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new HashMap<>();

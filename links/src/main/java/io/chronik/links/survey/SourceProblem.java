@@ -37,7 +37,7 @@ public final class SourceProblem extends RuntimeException {
 
     private final Kind kind;
 
-    SourceProblem(Kind kind, String message) {
+    public SourceProblem(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }

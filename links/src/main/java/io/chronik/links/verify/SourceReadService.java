@@ -4,6 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.verify.RelayedReader;
 import io.chronik.admin.link.verify.SourceRead;
+import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.source.SourceErrors;
 import io.chronik.links.source.SourceFailure;
@@ -14,6 +15,7 @@ import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
@@ -36,13 +37,13 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
     private static final Duration MAX_IDLE = Duration.ofSeconds(30);
 
     private final Extension<SourceRead, SourceRead.Result> extension = SourceRead.extension();
-    private final Supplier<LinksImage> links;
+    private final ClusterContext cluster;
     private @Nullable SourceSession connection;
     private long usedNs;
     private boolean isSweepScheduled;
 
-    public SourceReadService(Supplier<LinksImage> links) {
-        this.links = links;
+    public SourceReadService(ClusterContext cluster) {
+        this.cluster = cluster;
     }
 
     @Override
@@ -63,7 +64,7 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
 
     @Override
     public synchronized SourceRead.Result handle(SourceRead request, ClientPermissions permissions) {
-        LinksImage image = links.get();
+        LinksImage image = cluster.metadata().image().links();
         Link link = image.link(request.link())
                 .orElseThrow(() -> new ResourceNotFoundException("The link " + request.link() + " does not exist."));
         Set<String> mirrored =
@@ -79,8 +80,8 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
         }
     }
 
-    private static SourceConfig configOf(Link link) {
-        Map<String, String> properties = new HashMap<>(link.source().revealProperties());
+    private SourceConfig configOf(Link link) {
+        Map<String, String> properties = new HashMap<>(new LinkCredentials(cluster).reveal(link.source()));
         properties.put("default.api.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
         properties.put("request.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
         return SourceConfig.of(link.source().bootstrapServers(), properties);

@@ -38,7 +38,10 @@ final class SourceSession implements AutoCloseable {
             client.close();
             throw e;
         }
-        reader = new DirectReader(admin, (broker, request) -> { beforeFetch.run(); return fetch(broker, request); });
+        reader = new DirectReader(admin, (broker, request) -> {
+            beforeFetch.run();
+            return fetch(broker, request);
+        });
     }
 
     SourceConfig config() {

@@ -79,34 +79,48 @@ class MirroredBatchesTest {
 
     @Test
     void emptyResponsesAreReportedAndOnlyALaterBatchShowsAGap() throws IOException {
- // Given
- OneMirror compacted = new OneMirror(source, TestSettings.compacted(1 << 20));
- source.write("a"); source.endOffset = 40;
+        // Given
+        OneMirror compacted = new OneMirror(source, TestSettings.compacted(1 << 20));
+        source.write("a");
+        source.endOffset = 40;
 
- // When
- compacted.run(); compacted.perform(new MirrorStep.Wait(10_000)); compacted.run();
+        // When
+        compacted.run();
+        compacted.perform(new MirrorStep.Wait(10_000));
+        compacted.run();
 
- // Then
- assertThat(compacted.log().endOffset()).isEqualTo(1);
- assertThat(compacted.mirror.problem().orElseThrow()).contains("no records from offset 1");
- source.write("b"); compacted.run();
- assertThat(compacted.uncommitted()).containsExactly("0=a", "40=b");
- assertThat(compacted.mirror.problem()).isEmpty(); }
+        // Then
+        assertThat(compacted.log().endOffset()).isEqualTo(1);
+        assertThat(compacted.mirror.problem().orElseThrow()).contains("no records from offset 1");
+        source.write("b");
+        compacted.run();
+        assertThat(compacted.uncommitted()).containsExactly("0=a", "40=b");
+        assertThat(compacted.mirror.problem()).isEmpty();
+    }
 
- @Test void aLogStartInsideABatchIsCopiedAfterResponsesWithoutRoom() throws IOException {
- source.write("a", "b", "c"); source.startOffset = 2; source.throttled = true; one.run();
+    @Test
+    void aLogStartInsideABatchIsCopiedAfterResponsesWithoutRoom() throws IOException {
+        source.write("a", "b", "c");
+        source.startOffset = 2;
+        source.throttled = true;
+        one.run();
 
- source.throttled = false; one.run();
+        source.throttled = false;
+        one.run();
 
- assertThat(one.uncommitted()).containsExactly("2=c"); }
+        assertThat(one.uncommitted()).containsExactly("2=c");
+    }
 
- @Test void aMirrorThatWasFilledUpToALogStartInsideABatchContinues() throws IOException {
- source.write("a", "b", "c"); source.startOffset = 2;
- var _ = one.partition.appendMirrored(ByteBuffer.allocate(0), 2, 0);
+    @Test
+    void aMirrorThatWasFilledUpToALogStartInsideABatchContinues() throws IOException {
+        source.write("a", "b", "c");
+        source.startOffset = 2;
+        var _ = one.partition.appendMirrored(ByteBuffer.allocate(0), 2, 0);
 
- one.run();
+        one.run();
 
- assertThat(one.uncommitted()).containsExactly("2=c"); }
+        assertThat(one.uncommitted()).containsExactly("2=c");
+    }
 
     @Test
     void aThrottledSourceIsNotMistakenForAGap() throws IOException {

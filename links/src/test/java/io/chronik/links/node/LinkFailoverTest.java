@@ -10,10 +10,14 @@ import io.chronik.admin.link.LinkSpec;
 import io.chronik.admin.link.Promotion;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
+import io.chronik.links.secret.KeyFiles;
+import io.chronik.links.secret.SealedProperties;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.server.Node;
 import io.chronik.server.controller.MetadataService;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class LinkFailoverTest {
     @Test
-    void theNextControllerTakesOverAndAForcedPromotionNeedsNoSource(@TempDir Path directory) {
+    void theNextControllerTakesOverAndAForcedPromotionNeedsNoSource(@TempDir Path directory) throws IOException {
         try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
                 LocalCluster target = new LocalCluster(directory.resolve("target"), 3)) {
             // Given a link that was created through a node that is not the controller
@@ -50,18 +54,31 @@ class LinkFailoverTest {
                     .findFirst()
                     .orElseThrow();
             try (LinkClient links = new LinkClient(Map.of("bootstrap.servers", LocalCluster.address(other)))) {
-                links.create("dr", LinkSpec.of(source.address(), Map.of()));
+                links.create("dr", LinkSpec.of(source.address(), Map.of("client.id", "needs-the-key")));
+                Path keys = KeyFiles.of(other.context().cluster()).directory();
+                Path key = keys.resolve(SealedProperties.of(other.context()
+                                        .image()
+                                        .links()
+                                        .link("dr")
+                                        .orElseThrow())
+                                .orElseThrow()
+                                .keyId()
+                        + ".key");
+                String intact = Files.readString(key);
+                Files.writeString(key, "damaged");
+                eventually(() -> assertThat(key).hasContent(intact));
                 assertThatThrownBy(() -> links.pause("dr", List.of("typo"))).hasMessageContaining("matches 'typo'");
                 eventually(() -> assertThat(target.endOffset("early")).isEqualTo(3));
 
                 source.commit("rewound", "early", new OffsetAndMetadata(3));
-eventually(() -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(3)));
+                eventually(
+                        () -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(3)));
 
-// When
-links.pause("dr", List.of());
-target.stop(controller);
-source.commit("rewound", "early", new OffsetAndMetadata(1));
-eventually(() -> links.resume("dr", List.of()));
+                // When
+                links.pause("dr", List.of());
+                target.stop(controller);
+                source.commit("rewound", "early", new OffsetAndMetadata(1));
+                eventually(() -> links.resume("dr", List.of()));
                 source.createTopic("late", 1, Map.of());
                 source.produce("late", 5);
                 source.commit("group", "late", new OffsetAndMetadata(4));
@@ -69,8 +86,9 @@ eventually(() -> links.resume("dr", List.of()));
                 // Then
                 eventually(() -> assertThat(target.committed("group", "late")).isEqualTo(new OffsetAndMetadata(4)));
                 eventually(() -> assertThat(target.endOffset("late")).isEqualTo(5));
-                eventually(() -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(1)));
-aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
+                eventually(
+                        () -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(1)));
+                aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
 
                 source.stop(source.nodes().getFirst());
                 Promotion forced = links.promote("dr", List.of("late"), true);
@@ -93,7 +111,8 @@ aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
             Uuid topicId = target.image().topic("open").orElseThrow().id();
 
             Node receiver = target.nodes().getFirst();
-            LinkChanges.DECISION.await(metadata(receiver), new LinkChange.BeginPromotion(List.of(topicId), false, Optional.empty()));
+            LinkChanges.DECISION.await(
+                    metadata(receiver), new LinkChange.BeginPromotion(List.of(topicId), false, Optional.empty()));
 
             eventually(() -> assertThat(target.image().links().mirror(topicId).map(Mirror::state))
                     .contains(new MirrorState.Mirroring()));

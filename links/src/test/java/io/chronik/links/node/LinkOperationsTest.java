@@ -1,7 +1,5 @@
 package io.chronik.links.node;
 
-import java.nio.ByteBuffer;
-import io.chronik.replication.Partition;
 import static io.chronik.admin.AdminResults.await;
 import static io.chronik.links.node.LocalCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +16,8 @@ import io.chronik.admin.link.SkippedTopic;
 import io.chronik.admin.link.Synced;
 import io.chronik.admin.link.verify.ClusterReader;
 import io.chronik.admin.link.verify.DirectReader;
+import io.chronik.replication.Partition;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -217,7 +217,7 @@ class LinkOperationsTest {
         assertThat(promotion.promoted().getFirst().partitions())
                 .containsExactly(new Promotion.Partition(0, 2, Optional.of(2L), Optional.of(0L), Optional.of(0L), 0));
         assertThat(promotion.promoted().getFirst().identical()).contains(true);
-assertThat(target.produce("promote-t", 1)).isEqualTo(2);
+        assertThat(target.produce("promote-t", 1)).isEqualTo(2);
         assertThat(target.links.promote("promote", List.of(), false).promoted()).isEqualTo(promotion.promoted());
         source.produce("promote-t", 1);
         eventually(() -> assertThat(target.links.status("promote").link().problems())
@@ -230,37 +230,58 @@ assertThat(target.produce("promote-t", 1)).isEqualTo(2);
 
     @Test
     void aMirrorThatLacksRecordsIsNotPromotedAlthoughItsEndIsEqual() {
-// Given a mirror with a gap where its source has records
-source.createTopic("hole-t", 1, Map.of());
-target.links.create("hole", spec("hole"));
-eventually(() -> assertThat(target.endOffset("hole-t")).isZero());
-target.links.pause("hole", List.of());
-target.links.status("hole");
-Partition mirror = target.nodes().getFirst().context().cluster().replicas().all().stream().filter(each -> each.id().topic().equals("hole-t")).findFirst().orElseThrow();
-mirror.lane().execute(() -> mirror.appendMirrored(ByteBuffer.allocate(0), 3, mirror.view().leaderEpoch()));
-eventually(() -> assertThat(target.endOffset("hole-t")).isEqualTo(3));
-source.produce("hole-t", 3); source.produce("hole-t", 1);
-target.links.resume("hole", List.of());
+        // Given a mirror with a gap where its source has records
+        source.createTopic("hole-t", 1, Map.of());
+        target.links.create("hole", spec("hole"));
+        eventually(() -> assertThat(target.endOffset("hole-t")).isZero());
+        target.links.pause("hole", List.of());
+        target.links.status("hole");
+        Partition mirror = target.nodes().getFirst().context().cluster().replicas().all().stream()
+                .filter(each -> each.id().topic().equals("hole-t"))
+                .findFirst()
+                .orElseThrow();
+        mirror.lane()
+                .execute(() -> mirror.appendMirrored(
+                        ByteBuffer.allocate(0), 3, mirror.view().leaderEpoch()));
+        eventually(() -> assertThat(target.endOffset("hole-t")).isEqualTo(3));
+        source.produce("hole-t", 3);
+        source.produce("hole-t", 1);
+        target.links.resume("hole", List.of());
 
-// When, then
-eventually(() -> assertThat(target.links.promote("hole", List.of(), false).notPromoted()).singleElement().asString().contains("at offset 0: the source has a record that is missing here")); }
+        // When, then
+        eventually(
+                () -> assertThat(target.links.promote("hole", List.of(), false).notPromoted())
+                        .singleElement()
+                        .asString()
+                        .contains("at offset 0: the source has a record that is missing here"));
+    }
 
-@Test void aPromotionNamesTheGroupsThatDifferAndWhatItHasNotCompared() {
-// Given a group that was moved ahead here, and would skip records
-source.createTopic("differ-t", 1, Map.of()); source.produce("differ-t", 9);
-source.commit("skipping", "differ-t", new OffsetAndMetadata(0)); source.commit("equal", "differ-t", new OffsetAndMetadata(2));
-target.links.create("differ", spec("differ"));
-eventually(() -> assertThat(target.committed("skipping", "differ-t")).isNotNull());
-target.commit("skipping", "differ-t", new OffsetAndMetadata(7));
+    @Test
+    void aPromotionNamesTheGroupsThatDifferAndWhatItHasNotCompared() {
+        // Given a group that was moved ahead here, and would skip records
+        source.createTopic("differ-t", 1, Map.of());
+        source.produce("differ-t", 9);
+        source.commit("skipping", "differ-t", new OffsetAndMetadata(0));
+        source.commit("equal", "differ-t", new OffsetAndMetadata(2));
+        target.links.create("differ", spec("differ"));
+        eventually(() -> assertThat(target.committed("skipping", "differ-t")).isNotNull());
+        target.commit("skipping", "differ-t", new OffsetAndMetadata(7));
 
-// When
-Promotion promotion = Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> target.links.promote("differ", List.of(), false, true), Promotion::isComplete);
+        // When
+        Promotion promotion = Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> target.links.promote("differ", List.of(), false, true), Promotion::isComplete);
 
-// Then
-assertThat(promotion.promoted().getFirst().identical()).contains(false);
-assertThat(promotion.promoted().getFirst().differences()).containsExactly("the records were not compared; run chronik link verify", "groups whose offsets differ from the source's: skipping"); }
+        // Then
+        assertThat(promotion.promoted().getFirst().identical()).contains(false);
+        assertThat(promotion.promoted().getFirst().differences())
+                .containsExactly(
+                        "the records were not compared; run chronik link verify",
+                        "groups whose offsets differ from the source's: skipping");
+    }
 
-@Test void aForcedPromotionReportsWhatWasLost() {
+    @Test
+    void aForcedPromotionReportsWhatWasLost() {
         // Given
         source.createTopic("force-t", 1, Map.of());
         source.produce("force-t", 2);

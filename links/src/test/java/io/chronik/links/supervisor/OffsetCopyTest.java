@@ -1,9 +1,9 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.metadata.link.CopiedOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.links.supervisor.OffsetCopy.Usage;
+import io.chronik.metadata.link.CopiedOffset;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;

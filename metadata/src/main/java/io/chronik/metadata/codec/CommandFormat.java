@@ -159,7 +159,8 @@ final class CommandFormat {
             return command instanceof Command.UpdateIsr || command instanceof TrashCommand ? 2 : 3;
         }
         boolean v1 = switch (command) {
-            case Command.AddNode _ -> false; case LinkCommand.SetMirror set -> !set.mirror().state().hasComparison();
+            case Command.AddNode _ -> false;
+            case LinkCommand.SetMirror set -> !set.mirror().state().hasComparison();
             case Command.CreateTopic create -> create.partitions().stream().allMatch(PartitionFormat::fitsV1);
             case Command.AddPartitions add -> add.partitions().stream().allMatch(PartitionFormat::fitsV1);
             case Command.AssignPartition assign -> PartitionFormat.fitsV1(assign.state());

@@ -1,8 +1,7 @@
 package io.chronik.metadata.codec;
 
-import io.chronik.metadata.link.CopiedOffset;
-import java.util.Optional;
 import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
@@ -11,6 +10,7 @@ import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.security.SecretBytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,7 +42,7 @@ final class LinkFormat {
                 out.objects("acls", remove.acls(), SecurityFormat::writeAcl);
             }
             case LinkCommand.TrackLinkOffsets set -> writeOffsets(out, set);
-case LinkCommand.TrackLinkQuotas set -> {
+            case LinkCommand.TrackLinkQuotas set -> {
                 out.string("link", set.link());
                 SecurityFormat.writeEntity(out, set.entity());
                 out.decimals("values", set.values());
@@ -65,21 +65,34 @@ case LinkCommand.TrackLinkQuotas set -> {
             case "UntrackLinkAcls" ->
                 new LinkCommand.UntrackLinkAcls(in.string("link"), in.objects("acls", SecurityFormat::readAcl));
             case "TrackLinkOffsets" -> readOffsets(in);
-case "TrackLinkQuotas" ->
+            case "TrackLinkQuotas" ->
                 new LinkCommand.TrackLinkQuotas(in.string("link"), SecurityFormat.entity(in), in.decimals("values"));
             default -> null;
         };
     }
 
     private static void writeOffsets(FieldWriter out, LinkCommand.TrackLinkOffsets set) {
-out.string("link", set.link()); out.string("group", set.group()); out.string("topic", set.topic());
-out.objects("offsets", List.copyOf(set.offsets().entrySet()), (one, entry) -> { one.number("index", entry.getKey()); one.number("to", entry.getValue().offset()); one.number("from", entry.getValue().previous()); one.flag("used", entry.getValue().wasUsed()); }); }
+        out.string("link", set.link());
+        out.string("group", set.group());
+        out.string("topic", set.topic());
+        out.objects("offsets", List.copyOf(set.offsets().entrySet()), (one, entry) -> {
+            one.number("index", entry.getKey());
+            one.number("to", entry.getValue().offset());
+            one.number("from", entry.getValue().previous());
+            one.flag("used", entry.getValue().wasUsed());
+        });
+    }
 
-private static LinkCommand readOffsets(FieldReader in) { SortedMap<Integer, CopiedOffset> offsets = new TreeMap<>();
-in.objects("offsets", one -> offsets.put(one.int32("index"), new CopiedOffset(one.number("to"), one.number("from"), one.flag("used"))));
-return new LinkCommand.TrackLinkOffsets(in.string("link"), in.string("group"), in.string("topic"), offsets); }
+    private static LinkCommand readOffsets(FieldReader in) {
+        SortedMap<Integer, CopiedOffset> offsets = new TreeMap<>();
+        in.objects(
+                "offsets",
+                one -> offsets.put(
+                        one.int32("index"), new CopiedOffset(one.number("to"), one.number("from"), one.flag("used"))));
+        return new LinkCommand.TrackLinkOffsets(in.string("link"), in.string("group"), in.string("topic"), offsets);
+    }
 
-private static void writeLink(FieldWriter out, Link link) {
+    private static void writeLink(FieldWriter out, Link link) {
         out.string("name", link.name());
         out.uuid("linkId", link.id());
         out.string("source", link.source().bootstrapServers());
@@ -120,11 +133,15 @@ private static void writeLink(FieldWriter out, Link link) {
         switch (mirror.state()) {
             case MirrorState.Mirroring _, MirrorState.Paused _ -> {}
             case MirrorState.Failed(String cause) -> out.string("cause", cause);
-            case MirrorState.Promoting(boolean forced, boolean skipsRecords) -> { out.flag("forced", forced); if (skipsRecords) out.flag("skipsRecords", true); }
+            case MirrorState.Promoting(boolean forced, boolean skipsRecords) -> {
+                out.flag("forced", forced);
+                if (skipsRecords) out.flag("skipsRecords", true);
+            }
             case MirrorState.Promoted promoted -> {
                 out.number("timeMs", promoted.timeMs());
                 out.flag("forced", promoted.forced());
-                out.objects("partitions", promoted.partitions(), LinkFormat::writeCutover); promoted.differences().ifPresent(texts -> out.strings("differences", texts));
+                out.objects("partitions", promoted.partitions(), LinkFormat::writeCutover);
+                promoted.differences().ifPresent(texts -> out.strings("differences", texts));
             }
         }
     }
@@ -135,10 +152,14 @@ private static void writeLink(FieldWriter out, Link link) {
             case "Mirroring" -> new MirrorState.Mirroring();
             case "Paused" -> new MirrorState.Paused();
             case "Failed" -> new MirrorState.Failed(in.string("cause"));
-            case "Promoting" -> new MirrorState.Promoting(in.flag("forced"), in.has("skipsRecords") && in.flag("skipsRecords"));
+            case "Promoting" ->
+                new MirrorState.Promoting(in.flag("forced"), in.has("skipsRecords") && in.flag("skipsRecords"));
             case "Promoted" ->
                 new MirrorState.Promoted(
-                        in.number("timeMs"), in.flag("forced"), in.objects("partitions", LinkFormat::readCutover), in.has("differences") ? Optional.of(in.strings("differences")) : Optional.empty());
+                        in.number("timeMs"),
+                        in.flag("forced"),
+                        in.objects("partitions", LinkFormat::readCutover),
+                        in.has("differences") ? Optional.of(in.strings("differences")) : Optional.empty());
             default -> throw new MalformedCommand("unknown mirror state " + name);
         };
         return new Mirror(in.uuid("topicId"), in.string("topic"), in.string("link"), in.uuid("sourceTopicId"), state);

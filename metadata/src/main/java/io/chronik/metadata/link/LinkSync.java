@@ -15,9 +15,13 @@ import org.pcollections.PSet;
 /// @param problems what could not be followed at the last attempt
 /// @param quotas with the values that the link set
 public record LinkSync(
-        List<Problem> problems, PSet<AclBinding> acls, PMap<ClientQuotaEntity, PMap<String, Double>> quotas, PMap<CopiedOffset.Key, CopiedOffset> offsets) {
+        List<Problem> problems,
+        PSet<AclBinding> acls,
+        PMap<ClientQuotaEntity, PMap<String, Double>> quotas,
+        PMap<CopiedOffset.Key, CopiedOffset> offsets) {
 
-    public static final LinkSync EMPTY = new LinkSync(List.of(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+    public static final LinkSync EMPTY =
+            new LinkSync(List.of(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
     /// @param topic empty if the problem is not about one topic
     /// @param text the cause, and what to do
@@ -52,11 +56,16 @@ public record LinkSync(
         return new LinkSync(
                 problems,
                 acls,
-                values.isEmpty() ? quotas.minus(entity) : quotas.plus(entity, HashTreePMap.from(values)), offsets); }
+                values.isEmpty() ? quotas.minus(entity) : quotas.plus(entity, HashTreePMap.from(values)),
+                offsets);
+    }
 
-public LinkSync withOffsets(String group, String topic, Map<Integer, CopiedOffset> byPartition) {
-PMap<CopiedOffset.Key, CopiedOffset> all = offsets;
-for (var entry : byPartition.entrySet()) { var key = new CopiedOffset.Key(group, topic, entry.getKey());
-all = entry.getValue().equals(CopiedOffset.FORGOTTEN) ? all.minus(key) : all.plus(key, entry.getValue()); }
-return new LinkSync(problems, acls, quotas, all); }
+    public LinkSync withOffsets(String group, String topic, Map<Integer, CopiedOffset> byPartition) {
+        PMap<CopiedOffset.Key, CopiedOffset> all = offsets;
+        for (var entry : byPartition.entrySet()) {
+            var key = new CopiedOffset.Key(group, topic, entry.getKey());
+            all = entry.getValue().equals(CopiedOffset.FORGOTTEN) ? all.minus(key) : all.plus(key, entry.getValue());
+        }
+        return new LinkSync(problems, acls, quotas, all);
+    }
 }

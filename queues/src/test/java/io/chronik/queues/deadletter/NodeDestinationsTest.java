@@ -1,6 +1,5 @@
 package io.chronik.queues.deadletter;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.redrive.DeadLetter;
@@ -18,6 +17,7 @@ import io.chronik.server.authorization.ResourcePermission;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
@@ -94,7 +94,8 @@ class NodeDestinationsTest {
         image = image.apply(new LinkCommand.SetMirror(mirror));
         assertThat(((Destination.Unusable) destination()).reason()).contains("read-only mirror");
 
-        image = image.apply(new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoted(0, false, List.of(), Optional.empty()))));
+        image = image.apply(new LinkCommand.SetMirror(
+                mirror.with(new MirrorState.Promoted(0, false, List.of(), Optional.empty()))));
         assertThat(destination()).isInstanceOf(Destination.Ready.class);
     }
 

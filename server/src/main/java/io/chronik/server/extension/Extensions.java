@@ -5,10 +5,15 @@ import io.chronik.base.Lazy;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerConnection;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Registers protocol extensions in a feature's install phase. Nothing of an extension is built or loaded before its
@@ -37,6 +42,24 @@ public final class Extensions {
             response = ExtensionErrors.responseOf(failure);
         }
         request.reply(new DescribeClusterResponse(response));
+    }
+
+    /// Asks another node. Fails with its error. Empty if it is silent, or does not know `extension`.
+    public static <Q, A> CompletableFuture<Optional<A>> ask(
+            PeerConnection peer, Extension<Q, A> extension, Q request, int timeoutMs) {
+        return peer.send(new DescribeClusterRequest.Builder(extension.request(request)), timeoutMs)
+                .handleAsync(
+                        (response, failure) -> {
+                            if (failure != null) return Optional.<A>empty();
+                            response.release().run();
+                            var data = (DescribeClusterResponseData)
+                                    response.body().data();
+                            if (data.errorCode() != Errors.NONE.code())
+                                throw Errors.forCode(data.errorCode()).exception(data.errorMessage());
+                            return extension.responseIn(data);
+                        },
+                        Thread::startVirtualThread)
+                .toCompletableFuture();
     }
 
     /// Lets other nodes submit the decision with this tag while this node is the controller.

@@ -41,7 +41,7 @@ public interface PeerNetwork extends AutoCloseable {
         LINK_STATUS,
         /// The same where the leader first waits for the link's source.
         LINK_PROBES,
-        /// The demands by which nodes divide a link's throttle.
+        /// The demands by which nodes divide a link's throttle, and the keys of its credentials.
         LINK_THROTTLE,
         /// Asks a leader for the status of its share partitions.
         QUEUE_STATUS,

@@ -30,7 +30,8 @@ final class SimulatedFetcher {
     private final PartitionMirror mirror;
     private int sourceEpoch;
     private @Nullable MirrorFailure failure;
-    private boolean stopped; private boolean withholds;
+    private boolean stopped;
+    private boolean withholds;
 
     /// Only the response to the latest request is used.
     private long ticket;
@@ -110,7 +111,7 @@ final class SimulatedFetcher {
         else if (offset < log.startOffset() || offset > log.endOffset()) respond(mine, mirror::onOutOfRange);
         else {
             withholds = chance.percent(withholds ? 50 : 3);
-SourceFetch fetched = log.fetch(offset, withholds ? 0 : (int) chance.between(1, 1_200));
+            SourceFetch fetched = log.fetch(offset, withholds ? 0 : (int) chance.between(1, 1_200));
             long waitMs = offset == log.endOffset() ? chance.between(0, 2 * IDLE_MS) : 0;
             cluster.time().afterMs(waitMs, () -> respond(mine, () -> mirror.onFetched(fetched)));
         }

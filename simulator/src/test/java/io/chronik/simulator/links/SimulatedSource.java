@@ -87,8 +87,8 @@ final class SimulatedSource {
     /// Nothing happens by itself any more. Transactions stay open.
     void stop() {
         stopped = true;
-// Only a later batch shows a mirror that the offsets before it have no records.
-if (kind == Kind.COMPACTED && !log().present().containsKey(log().endOffset() - 1)) writeOutsideTransactions();
+        // Only a later batch shows a mirror that the offsets before it have no records.
+        if (kind == Kind.COMPACTED && !log().present().containsKey(log().endOffset() - 1)) writeOutsideTransactions();
     }
 
     void endTransactions() {

@@ -135,6 +135,7 @@ final class SourceLog {
             if (firstBytes == 0) firstBytes = bytes.position();
         }
         bytes.flip().limit(Math.min(bytes.limit(), Math.max(firstBytes, maxBytes)));
-                return new SourceFetch(offset, MemoryRecords.readableRecords(bytes), endOffset, startOffset, !bytes.hasRemaining());
+        return new SourceFetch(
+                offset, MemoryRecords.readableRecords(bytes), endOffset, startOffset, !bytes.hasRemaining());
     }
 }

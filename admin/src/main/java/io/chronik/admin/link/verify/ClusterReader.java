@@ -11,7 +11,11 @@ public interface ClusterReader {
     record LogOffsets(long start, long stable, long end) {}
 
     /// `settings` are the effective values, including defaults. They are empty if the user may not read them.
-    record Topic(Map<String, String> settings, List<LogOffsets> partitions) { public boolean compacts() { return settings.getOrDefault("cleanup.policy", "").contains("compact"); } }
+    record Topic(Map<String, String> settings, List<LogOffsets> partitions) {
+        public boolean compacts() {
+            return settings.getOrDefault("cleanup.policy", "").contains("compact");
+        }
+    }
 
     /// A consumer group, which is active while it has members.
     record Group(boolean isActive, List<Committed> offsets) {}

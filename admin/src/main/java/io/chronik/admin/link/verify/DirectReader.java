@@ -1,6 +1,5 @@
 package io.chronik.admin.link.verify;
 
-import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import static java.util.Objects.requireNonNullElse;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
@@ -35,6 +34,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -46,8 +46,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
     private static final int FETCH_BYTES = 4 << 20;
- /// For records that a broker must load first.
- private static final int LOAD_WAIT_MS = 2_000;
+    /// For records that a broker must load first.
+    private static final int LOAD_WAIT_MS = 2_000;
     /// Long enough for Kafka to replace a leader that was killed.
     private static final Duration RETRY_TIME = Duration.ofSeconds(15);
 
@@ -169,8 +169,9 @@ public final class DirectReader implements ClusterReader {
     /// `read_uncommitted` returns those above the last stable offset.
     private Chunk readOnce(TopicPartition partition, long from, long end) {
         PartitionData fetched = fetch(partition, from, READ_COMMITTED, 0);
-boolean isStable = from < fetched.lastStableOffset();
-if (!isStable || FetchResponse.recordsSize(fetched) == 0) fetched = fetch(partition, from, isStable ? READ_COMMITTED : READ_UNCOMMITTED, LOAD_WAIT_MS);
+        boolean isStable = from < fetched.lastStableOffset();
+        if (!isStable || FetchResponse.recordsSize(fetched) == 0)
+            fetched = fetch(partition, from, isStable ? READ_COMMITTED : READ_UNCOMMITTED, LOAD_WAIT_MS);
         if (fetched.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
             long start =
                     AdminResults.resultFor(partition, new Offsets(admin, READ_UNCOMMITTED).starts(List.of(partition)));
@@ -184,9 +185,10 @@ if (!isStable || FetchResponse.recordsSize(fetched) == 0) fetched = fetch(partit
                 requireNonNullElse(fetched.abortedTransactions(), List.of()),
                 fetched.logStartOffset());
         if (!batches.batches().batches().iterator().hasNext()) {
-String problem = partition + " returns no records from offset " + from + " on, although its log goes on";
-throw new Failure(problem, new OffsetNotAvailableException(problem)); }
-return BatchDigester.digest(batches, isStable, from, end);
+            String problem = partition + " returns no records from offset " + from + " on, although its log goes on";
+            throw new Failure(problem, new OffsetNotAvailableException(problem));
+        }
+        return BatchDigester.digest(batches, isStable, from, end);
     }
 
     private PartitionData fetch(TopicPartition partition, long from, IsolationLevel isolation, int waitMs) {

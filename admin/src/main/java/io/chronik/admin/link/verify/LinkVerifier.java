@@ -181,5 +181,4 @@ public final class LinkVerifier {
     private static boolean isPromoted(LinkStatus.Topic status) {
         return status.state() == LinkState.PROMOTED;
     }
-
 }

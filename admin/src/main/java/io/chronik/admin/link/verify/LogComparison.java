@@ -15,7 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 /// same key.
 public final class LogComparison {
     /// Bounds the memory. Further records that compaction may have removed are accepted without a successor.
-    private static final long MAX_UNEXPLAINED = Math.min(500_000, Runtime.getRuntime().maxMemory() / 2_048);
+    private static final long MAX_UNEXPLAINED =
+            Math.min(500_000, Runtime.getRuntime().maxMemory() / 2_048);
     /// How often the search for successors follows a growing log.
     private static final int SEARCH_ROUNDS = 3;
 

@@ -107,7 +107,8 @@ class LinkVerifierTest {
     @Test
     void aPromotedTopicIsComparedUpToItsPromotion() {
         var cutover = new Promotion.Partition(0, 5, Optional.of(5L), Optional.of(0L), Optional.empty(), 0);
-        var promotion = Optional.of(new Promotion.Topic(TOPIC, 0, false, List.of(cutover), Optional.of(true), List.of()));
+        var promotion =
+                Optional.of(new Promotion.Topic(TOPIC, 0, false, List.of(cutover), Optional.of(true), List.of()));
         mirror.append(9, 9).start = 1;
         assertThat(verify(LinkState.PROMOTED, promotion).ok()).isTrue();
 

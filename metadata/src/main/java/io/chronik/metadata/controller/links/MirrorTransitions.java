@@ -1,10 +1,9 @@
 package io.chronik.metadata.controller.links;
 
-import java.util.Optional;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
@@ -15,6 +14,7 @@ import io.chronik.metadata.link.MirrorState.Paused;
 import io.chronik.metadata.link.MirrorState.Promoted;
 import io.chronik.metadata.link.MirrorState.Promoting;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 
@@ -67,14 +67,19 @@ public final class MirrorTransitions {
     }
 
     /// Ends the promotion of a mirror that differs from its source, unless it has been forced meanwhile.
-public static List<Command> failPromotion(ClusterImage image, Uuid topicId, String cause) { return move(image, topicId, MirrorTransitions::isUnforced, new Failed(cause)); }
+    public static List<Command> failPromotion(ClusterImage image, Uuid topicId, String cause) {
+        return move(image, topicId, MirrorTransitions::isUnforced, new Failed(cause));
+    }
 
-private static boolean isUnforced(MirrorState state) { return state instanceof Promoting promoting && !promoting.forced(); }
+    private static boolean isUnforced(MirrorState state) {
+        return state instanceof Promoting promoting && !promoting.forced();
+    }
 
-/// From here on the topic accepts producers, and nothing makes it a mirror again.
+    /// From here on the topic accepts producers, and nothing makes it a mirror again.
     public static List<Command> completePromotion(
             ClusterImage image, Uuid topicId, List<Cutover> partitions, List<String> differences, long nowMs) {
-Optional<List<String>> recorded = Optional.of(differences).filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE);
+        Optional<List<String>> recorded = Optional.of(differences)
+                .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE);
         MirrorState state = image.links().mirror(topicId).map(Mirror::state).orElse(null);
         return state instanceof Promoting(boolean forced, boolean _)
                 ? move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions, recorded))

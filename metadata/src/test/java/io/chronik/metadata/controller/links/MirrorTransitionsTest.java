@@ -1,6 +1,5 @@
 package io.chronik.metadata.controller.links;
 
-import java.util.Optional;
 import static io.chronik.metadata.controller.links.LinkedCluster.LINK;
 import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.link.MirrorState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +39,8 @@ class MirrorTransitionsTest {
         cluster.apply(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), List.of(), 8));
 
         // Then
-        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoted(7, false, List.of(), Optional.empty()));
+        assertThat(cluster.stateOf("orders"))
+                .isEqualTo(new MirrorState.Promoted(7, false, List.of(), Optional.empty()));
     }
 
     @Test

@@ -1,0 +1,150 @@
+package io.chronik.links.secret;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.links.source.InvalidSourceConfig;
+import io.chronik.links.source.SourceConfig;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSource;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+
+/// Encrypts and decrypts the client properties of links. A node that lacks a generated key gets it from another
+/// node. The methods block, and throw `InvalidConfigurationException`. Stateless.
+public record LinkCredentials(ClusterContext cluster) {
+    public static final int TAG = 30_190;
+
+    private static final Extension<Key, Key> EXTENSION =
+            new Extension<>(TAG, "encrypted link credentials", Key.class, Key.class);
+    private static final int KEY_BYTES = 32;
+    private static final int TIMEOUT_MS = 3_000;
+
+    /// As a request, it stores the key if it has one. The response has what the node has stored.
+    record Key(Uuid id, Optional<String> base64) {
+        static Key of(Uuid id, Optional<byte[]> key) {
+            return new Key(id, key.map(Base64.getEncoder()::encodeToString));
+        }
+
+        Optional<byte[]> bytes() {
+            return base64.map(Base64.getDecoder()::decode);
+        }
+
+        @Override
+        public String toString() {
+            return "key " + id;
+        }
+    }
+
+    /// Checks `plain`, and returns what to store in its place. That is `plain` itself until the cluster is finalized.
+    public Map<String, String> seal(String address, Map<String, String> plain) {
+        SourceConfig config = config(address, plain);
+        if (plain.isEmpty() || !isFinalized()) return plain;
+        Uuid id = Uuid.randomUuid();
+        byte[] key = operatorKey().map(master -> master.derive(id)).orElseGet(() -> generate(id));
+        return SealedProperties.seal(plain, config, id, operatorKey().isPresent(), key);
+    }
+
+    private byte[] generate(Uuid id) {
+        byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        if (!KeyFiles.of(cluster).write(id, key))
+            throw new InvalidConfigurationException(
+                    "node " + cluster.nodeId() + " cannot store the link's key; see its log");
+        askPeers(Key.of(id, Optional.of(key))).forEach(CompletableFuture::join);
+        return key;
+    }
+
+    /// Whether [#seal] would protect the properties of `link` better than they are.
+    public boolean isOutdated(Link link) {
+        return isFinalized()
+                && SealedProperties.of(link)
+                        .map(secret -> !secret.isDerived() && operatorKey().isPresent())
+                        .orElse(!link.source().properties().isEmpty());
+    }
+
+    public SourceConfig configOf(LinkSource source) {
+        return config(source.bootstrapServers(), reveal(source));
+    }
+
+    /// Never log or return the result.
+    public Map<String, String> reveal(LinkSource source) {
+        Map<String, String> stored = source.revealProperties();
+        return SealedProperties.in(stored)
+                .map(secret -> keyOf(secret).flatMap(secret::open).orElseThrow(() -> unreadable(secret)))
+                .orElse(stored);
+    }
+
+    /// Gets a generated key that this node lacks, while other nodes still have it.
+    public void replicate(Link link) {
+        SealedProperties.of(link).filter(secret -> !secret.isDerived()).ifPresent(this::keyOf);
+    }
+
+    private Optional<byte[]> keyOf(SealedProperties secret) {
+        Uuid id = secret.keyId();
+        if (secret.isDerived()) return operatorKey().map(master -> master.derive(id));
+        return KeyFiles.of(cluster).read(id).or(() -> {
+            Optional<byte[]> fetched = askPeers(Key.of(id, Optional.empty())).stream()
+                    .flatMap(response -> response.join().flatMap(Key::bytes).stream())
+                    .findFirst();
+            fetched.ifPresent(key -> KeyFiles.of(cluster).write(id, key));
+            return fetched;
+        });
+    }
+
+    private InvalidConfigurationException unreadable(SealedProperties secret) {
+        return new InvalidConfigurationException(
+                "node " + cluster.nodeId() + " cannot decrypt the link's credentials, because "
+                        + (secret.isDerived()
+                                ? "its " + OperatorKey.SETTING + " is not the key that encrypted them"
+                                : "no running node has their key")
+                        + "; restore the key, or run chronik link alter --source-config");
+    }
+
+    private List<CompletableFuture<Optional<Key>>> askPeers(Key request) {
+        return cluster.metadata().image().nodes().keySet().stream()
+                .filter(node -> node != cluster.nodeId())
+                .map(node -> Extensions.ask(
+                                cluster.peers().to(node, PeerNetwork.Purpose.LINK_THROTTLE),
+                                EXTENSION,
+                                request,
+                                TIMEOUT_MS)
+                        .exceptionally(_ -> Optional.empty()))
+                .toList();
+    }
+
+    /// Serves another node's request with [#TAG].
+    public void handle(ClientRequest request) {
+        KeyFiles files = KeyFiles.of(cluster);
+        Extensions.respond(request, EXTENSION, key -> {
+            if (files.read(key.id()).isEmpty()) key.bytes().ifPresent(bytes -> files.write(key.id(), bytes));
+            return Key.of(key.id(), files.read(key.id()));
+        });
+    }
+
+    /// Checks properties that are not encrypted.
+    public static SourceConfig config(String address, Map<String, String> plain) {
+        try {
+            return SourceConfig.of(address, plain);
+        } catch (InvalidSourceConfig invalid) {
+            throw new InvalidConfigurationException(invalid.getMessage());
+        }
+    }
+
+    private Optional<OperatorKey> operatorKey() {
+        return OperatorKey.of(cluster.node().config().settings());
+    }
+
+    private boolean isFinalized() {
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.FAULT_TOLERANCE;
+    }
+}
