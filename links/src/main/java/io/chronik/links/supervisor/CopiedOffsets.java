@@ -6,7 +6,6 @@ import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.link.CopiedOffset.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +17,12 @@ final class CopiedOffsets {
     /// Bounds the memory on each node. A new controller moves the other offsets only forwards.
     private static final int MAX_STORED = 50_000;
 
-    private @Nullable Map<Key, CopiedOffset> known;
+    private @Nullable Map<CopiedOffset.Key, CopiedOffset> known;
 
     /// The caller changes the result, and calls [#store] before it commits an offset.
-    Map<Key, CopiedOffset> load(LinkDecisions decisions) {
+    Map<CopiedOffset.Key, CopiedOffset> load(LinkDecisions decisions) {
         if (known == null)
-            known = new HashMap<>(decisions.<Map<Key, CopiedOffset>>decide(
+            known = new HashMap<>(decisions.<Map<CopiedOffset.Key, CopiedOffset>>decide(
                     context -> Decision.none(stored(context.newest(), decisions))));
         return known;
     }
@@ -36,8 +35,9 @@ final class CopiedOffsets {
         if (!commands.isEmpty()) decisions.commit(_ -> commands);
     }
 
-    private static Map<Key, CopiedOffset> changes(Map<Key, CopiedOffset> stored, Map<Key, CopiedOffset> wanted) {
-        Map<Key, CopiedOffset> changes = new HashMap<>();
+    private static Map<CopiedOffset.Key, CopiedOffset> changes(
+            Map<CopiedOffset.Key, CopiedOffset> stored, Map<CopiedOffset.Key, CopiedOffset> wanted) {
+        Map<CopiedOffset.Key, CopiedOffset> changes = new HashMap<>();
         stored.forEach((key, offset) -> {
             CopiedOffset next = wanted.getOrDefault(key, CopiedOffset.FORGOTTEN);
             if (!next.equals(offset)) changes.put(key, next);
@@ -49,7 +49,7 @@ final class CopiedOffsets {
         return changes;
     }
 
-    private static Map<Key, CopiedOffset> stored(ClusterImage image, LinkDecisions decisions) {
+    private static Map<CopiedOffset.Key, CopiedOffset> stored(ClusterImage image, LinkDecisions decisions) {
         return image.links().syncOf(decisions.link().name()).offsets();
     }
 }

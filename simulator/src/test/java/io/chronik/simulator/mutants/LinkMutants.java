@@ -38,6 +38,7 @@ final class LinkMutants {
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
                     "knownEpoch < -1",
                     155L),
+            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 0L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",
