@@ -1,0 +1,6 @@
+/// The one decision about what may be deleted (ADR 0126). Start at [io.chronik.replication.holds.HoldPolicy].
+/// It uses no I/O, clock or thread.
+@NullMarked
+package io.chronik.replication.holds;
+
+import org.jspecify.annotations.NullMarked;
