@@ -2,6 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.coordinators.InternalTopic;
+import io.chronik.groups.assignment.SharingAssignor;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import java.util.HashMap;
@@ -42,6 +43,11 @@ public final class GroupSettings {
     public static GroupSettings of(Map<String, String> properties) {
         Map<String, String> all = new HashMap<>(OUR_DEFAULTS);
         all.putAll(properties);
+        all.compute(
+                GroupCoordinatorConfig.SHARE_GROUP_ASSIGNORS_CONFIG,
+                (_, name) -> name == null || name.strip().equals(SharingAssignor.NAME)
+                        ? SharingAssignor.class.getName()
+                        : name);
         // Topology descriptions are stored with their group, so the coordinator must load no plugin for them.
         all.remove(GroupCoordinatorConfig.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS_CONFIG);
         ConfigDef keys = Utils.mergeConfigs(List.of(GroupCoordinatorConfig.CONFIG_DEF, ShareGroupConfig.CONFIG_DEF));
