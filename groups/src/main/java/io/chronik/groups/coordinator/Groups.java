@@ -11,6 +11,7 @@ import io.chronik.metadata.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
@@ -198,16 +199,36 @@ public final class Groups {
             int coordinatorEpoch,
             TransactionResult result,
             short transactionVersion) {
-        return call(groups -> groups.completeTransaction(
-                partition, producerId, producerEpoch, coordinatorEpoch, result, transactionVersion));
+        return ask(shards -> {
+            var completed = shards.library()
+                    .completeTransaction(
+                            partition, producerId, producerEpoch, coordinatorEpoch, result, transactionVersion);
+            shards.trashed().onTransactionEnded(partition.partition());
+            return completed;
+        });
     }
 
     /// `topics` null in `group` asks for every committed offset. With `requireStable` a partition with an open
     /// transaction is answered UNSTABLE_OFFSET_COMMIT (KIP-447), and reads wait for writes before them.
     public CompletableFuture<OffsetFetchResponseGroup> fetchOffsets(
             AuthorizableRequestContext context, OffsetFetchRequestGroup group, boolean requireStable) {
-        return call(groups -> groups.fetchOffsets(context, group, requireStable))
-                .thenApply(Groups::withoutParked);
+        return ask(shards -> {
+            Set<TopicPartition> stale = shards.trashed().staleKeys(group.groupId());
+            return shards.library()
+                    .fetchOffsets(context, group, requireStable)
+                    .thenApply(fetched -> withoutParked(withoutStale(fetched, stale)));
+        });
+    }
+
+    private static OffsetFetchResponseGroup withoutStale(OffsetFetchResponseGroup fetched, Set<TopicPartition> stale) {
+        if (stale.isEmpty()) return fetched;
+        for (OffsetFetchResponseTopics topic : fetched.topics()) {
+            for (var partition : topic.partitions()) {
+                if (stale.contains(new TopicPartition(topic.name(), partition.partitionIndex())))
+                    partition.setCommittedOffset(-1).setCommittedLeaderEpoch(-1).setMetadata("");
+            }
+        }
+        return fetched;
     }
 
     private static OffsetFetchResponseGroup withoutParked(OffsetFetchResponseGroup fetched) {

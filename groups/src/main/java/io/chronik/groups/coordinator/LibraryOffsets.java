@@ -1,6 +1,8 @@
 package io.chronik.groups.coordinator;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
@@ -10,7 +12,7 @@ import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 import org.apache.kafka.coordinator.group.OffsetMetadataManager;
 
 /// Reaches the committed offsets inside Kafka's group coordinator. Its API can neither tell which topic id an offset
-/// belongs to nor write an offset of a group that has members, so this reads four private fields.
+/// belongs to nor write an offset of a group that has members, so this reads five private fields.
 /// `TrashedOffsetsTest` fails if a new version of the library renames one.
 final class LibraryOffsets {
     private LibraryOffsets() {}
@@ -25,6 +27,15 @@ final class LibraryOffsets {
         OffsetMetadataManager manager = field(shard, "offsetMetadataManager");
         Object offsets = field(manager, "offsets");
         return field(offsets, "offsetsByGroup");
+    }
+
+    /// The same for the offsets of each open transaction.
+    static List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingIn(GroupCoordinatorShard shard) {
+        OffsetMetadataManager manager = field(shard, "offsetMetadataManager");
+        Map<Long, Object> byProducer = field(manager, "pendingTransactionalOffsets");
+        List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pending = new ArrayList<>();
+        for (Object offsets : byProducer.values()) pending.add(field(offsets, "offsetsByGroup"));
+        return pending;
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The callers know the fields' types.

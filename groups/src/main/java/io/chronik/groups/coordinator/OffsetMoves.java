@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
@@ -23,6 +24,9 @@ import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 /// they are replicated and compacted like any other, end with their group, and are invisible to a new topic of the
 /// old name. The result depends only on the offsets and the image, so any coordinator can continue after another.
 /// Each offset is written before its old key is removed, so any prefix of the records loses nothing.
+///
+/// Removing a key would also drop the offset that an open transaction has sent for it. Such a key is *deferred*: its
+/// committed offset is copied, and it is moved when the transaction has ended.
 final class OffsetMoves {
     private static final String PARKED_PREFIX = "trash:";
 
@@ -32,6 +36,10 @@ final class OffsetMoves {
     private final long nowMs;
     private final List<CoordinatorRecord> records = new ArrayList<>();
     private final Set<TopicPartition> restored = new HashSet<>();
+    private final Set<TopicPartition> deferred = new HashSet<>();
+
+    /// @param topicId of the topic that had the name
+    record Deferred(String group, TopicPartition key, Uuid topicId) {}
 
     /// `trash:<topic id>:<metadata index>`. An image before that index says nothing about the offset.
     private record Parked(Uuid topicId, long index) {
@@ -46,8 +54,8 @@ final class OffsetMoves {
         }
     }
 
-    private OffsetMoves(
-            String group, Map<String, Map<Integer, OffsetAndMetadata>> offsets, ClusterImage image, long nowMs) {
+    /// `offsets` are the group's, by topic name and partition.
+    OffsetMoves(String group, Map<String, Map<Integer, OffsetAndMetadata>> offsets, ClusterImage image, long nowMs) {
         this.group = group;
         this.offsets = offsets;
         this.image = image;
@@ -58,17 +66,49 @@ final class OffsetMoves {
         return topic.startsWith(PARKED_PREFIX);
     }
 
-    /// `offsets` are the group's, by topic name and partition.
-    static List<CoordinatorRecord> of(
-            String group, Map<String, Map<Integer, OffsetAndMetadata>> offsets, ClusterImage image, long nowMs) {
-        OffsetMoves moves = new OffsetMoves(group, offsets, image, nowMs);
+    /// Returns the keys among one open transaction's offsets that must stay for now. Call it before [#records].
+    List<Deferred> defer(Map<String, Map<Integer, OffsetAndMetadata>> pending) {
+        List<Deferred> found = new ArrayList<>();
+        pending.forEach((name, partitions) -> partitions.forEach((partition, offset) -> {
+            Uuid topicId = ownerOf(name, offset);
+            if (!hasLostName(topicId, name)) return;
+            found.add(new Deferred(group, new TopicPartition(name, partition), topicId));
+            deferred.add(found.getLast().key);
+        }));
+        return found;
+    }
+
+    /// Whether the committed offset of a deferred key, if any, is not that of the topic which has the name now.
+    boolean isStale(TopicPartition key) {
+        OffsetAndMetadata present = offsets.getOrDefault(key.topic(), Map.of()).get(key.partition());
+        if (restored.contains(key)) return false;
+        return present == null || hasLostName(ownerOf(key.topic(), present), key.topic());
+    }
+
+    /// Removes a key that was deferred, if its topic has been purged since.
+    void dropIfPurged(Deferred former) {
+        OffsetAndMetadata present =
+                offsets.getOrDefault(former.key.topic(), Map.of()).get(former.key.partition());
+        boolean isReplaced = present != null && image.topic(present.topicId).isPresent();
+        if (!image.trash().currentIds().containsKey(former.topicId) && !isReplaced)
+            remove(former.key.topic(), former.key.partition());
+    }
+
+    private boolean hasLostName(Uuid topicId, String name) {
+        return image.trash().currentIds().containsKey(topicId)
+                && image.topic(image.trash().currentId(topicId))
+                        .filter(topic -> topic.name().equals(name))
+                        .isEmpty();
+    }
+
+    List<CoordinatorRecord> records() {
         // Names are vacated before they are filled, and a later commit wins over an earlier one.
-        offsets.forEach(moves::vacate);
+        offsets.forEach(this::vacate);
         offsets.keySet().stream()
                 .flatMap(name -> Parked.parse(name).stream())
                 .sorted(Comparator.comparingLong(Parked::index).reversed())
-                .forEach(moves::unpark);
-        return moves.records;
+                .forEach(this::unpark);
+        return records;
     }
 
     /// Moves away the offsets under `name` whose topic is in the trash, or has another name by now.
@@ -78,13 +118,25 @@ final class OffsetMoves {
             Uuid topicId = image.trash().currentId(ownerOf(name, offset));
             Optional<TopicImage> existing = image.topic(topicId);
             if (image.trash().topic(topicId).isPresent()) {
-                write(new Parked(topicId, image.appliedIndex()).name(), topicId, partition, offset);
+                if (!isCopied(name, topicId, partition, offset))
+                    write(new Parked(topicId, image.appliedIndex()).name(), topicId, partition, offset);
                 remove(name, partition);
             } else if (existing.isPresent() && !existing.get().name().equals(name)) {
-                restore(existing.get(), partition, offset);
+                // A transaction may have advanced it after its copy was restored.
+                restore(existing.get(), partition, offset, !deferred.contains(new TopicPartition(name, partition)));
                 remove(name, partition);
             }
         });
+    }
+
+    /// Whether the key is deferred, and its offset is parked already.
+    private boolean isCopied(String name, Uuid topicId, int partition, OffsetAndMetadata offset) {
+        return deferred.contains(new TopicPartition(name, partition))
+                && offsets.entrySet().stream()
+                        .filter(named -> isParked(named.getKey()))
+                        .flatMap(named -> Stream.ofNullable(named.getValue().get(partition)))
+                        .anyMatch(parked ->
+                                parked.topicId.equals(topicId) && parked.committedOffset == offset.committedOffset);
     }
 
     /// Earlier releases stored some offsets without a topic id. Such an offset belongs to the first topic of its name
@@ -104,14 +156,16 @@ final class OffsetMoves {
         if (parked.index() > image.appliedIndex()
                 || image.trash().topic(topicId).isPresent()) return;
         offsets.getOrDefault(parked.name(), Map.of()).forEach((partition, offset) -> {
-            image.topic(topicId).ifPresent(topic -> restore(topic, partition, offset));
+            image.topic(topicId).ifPresent(topic -> restore(topic, partition, offset, false));
             remove(parked.name(), partition);
         });
     }
 
-    private void restore(TopicImage topic, int partition, OffsetAndMetadata offset) {
+    private void restore(TopicImage topic, int partition, OffsetAndMetadata offset, boolean replacesLower) {
         OffsetAndMetadata present = offsets.getOrDefault(topic.name(), Map.of()).get(partition);
-        boolean committedSince = present != null && present.topicId.equals(topic.id());
+        boolean committedSince = present != null
+                && ownerOf(topic.name(), present).equals(topic.id())
+                && !(replacesLower && present.committedOffset < offset.committedOffset);
         if (committedSince || !restored.add(new TopicPartition(topic.name(), partition))) return;
         write(topic.name(), topic.id(), partition, offset);
     }
@@ -133,6 +187,7 @@ final class OffsetMoves {
     }
 
     private void remove(String name, int partition) {
+        if (deferred.contains(new TopicPartition(name, partition))) return;
         records.add(GroupCoordinatorRecordHelpers.newOffsetCommitTombstoneRecord(group, name, partition));
     }
 }

@@ -4,10 +4,14 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TrashImage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.internals.Topic;
@@ -36,6 +40,9 @@ final class TrashedOffsets {
     private final Map<Integer, Attempt> attempts = new HashMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
     private CompletableFuture<Void> nextImage = new CompletableFuture<>();
+
+    /// By partition, as of its last committed moves.
+    private final Map<Integer, List<OffsetMoves.Deferred>> deferred = new ConcurrentHashMap<>();
 
     private record Attempt(TrashImage trash, CompletableFuture<Void> committed) {}
 
@@ -71,17 +78,34 @@ final class TrashedOffsets {
         var runtime = LibraryOffsets.runtime(library);
         runtime.onMetadataUpdate(
                 new KRaftCoordinatorMetadataDelta(step.delta()), new KRaftCoordinatorMetadataImage(step.image()));
-        // What is left when nothing needs to move are the offsets of open transactions.
-        var _ = runtime.<Void>scheduleWriteAllOperation("clear-trashed-names", shard -> {
-            List<CoordinatorRecord> moves = moves(shard, next);
-            return moves.isEmpty() ? shard.onTopicsDeleted(trashed) : new CoordinatorResult<>(moves, false);
-        });
+        moveAll(); // For a partition that has missed the move.
         library.onMetadataUpdate(step.deletionsWithoutNamesOf(Set.copyOf(trashed)), step.image());
+    }
+
+    /// A transaction with offsets in `partition` has ended, so deferred keys may move now.
+    synchronized void onTransactionEnded(int partition) {
+        if (!deferredIn(partition).isEmpty()) {
+            var _ = move(partition);
+        }
+    }
+
+    /// The keys of `group` that still have the offset of a deleted topic.
+    Set<TopicPartition> staleKeys(String group) {
+        if (deferred.isEmpty()) return Set.of();
+        return deferredIn(library.partitionFor(group)).stream()
+                .filter(one -> one.group().equals(group))
+                .map(OffsetMoves.Deferred::key)
+                .collect(Collectors.toSet());
+    }
+
+    private List<OffsetMoves.Deferred> deferredIn(int partition) {
+        return deferred.getOrDefault(partition, List.of());
     }
 
     /// The partition is loaded anew, so another coordinator may have changed it.
     synchronized void onLoad(int partition) {
         attempts.remove(partition);
+        deferred.remove(partition);
     }
 
     /// Ensures that the moves precede whatever the caller submits next for `group`.
@@ -100,7 +124,7 @@ final class TrashedOffsets {
         nextImage.completeExceptionally(Errors.NOT_COORDINATOR.exception());
     }
 
-    private void moveAll() {
+    private synchronized void moveAll() {
         try {
             for (TopicPartition loaded : LibraryOffsets.runtime(library).activeCoordinators()) {
                 var _ = move(loaded.partition());
@@ -111,31 +135,47 @@ final class TrashedOffsets {
     }
 
     private CompletableFuture<Void> catchUp(String group) {
-        if (image.trash().deletions().isEmpty()) return DONE;
+        if (image.trash().deletions().isEmpty() && deferred.isEmpty()) return DONE;
         int partition = library.partitionFor(group);
         Attempt last = attempts.get(partition);
         boolean stands = last != null && last.trash == image.trash() && !last.committed.isCompletedExceptionally();
-        return last != null && stands ? last.committed : move(partition);
+        return last != null && stands && staleKeys(group).isEmpty() ? last.committed : move(partition);
     }
 
     private CompletableFuture<Void> move(int partition) {
         ClusterImage followed = image;
         CompletableFuture<Void> committed = LibraryOffsets.runtime(library)
-                .<Void>scheduleWriteOperation(
+                .scheduleWriteOperation(
                         "follow-trash",
                         new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition),
-                        shard -> new CoordinatorResult<>(moves(shard, followed), false))
+                        shard -> moves(shard, followed, deferredIn(partition)))
+                .thenAccept(keys -> {
+                    if (keys.isEmpty()) deferred.remove(partition);
+                    else deferred.put(partition, keys);
+                })
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(retriable(failure)));
         attempts.put(partition, new Attempt(followed.trash(), committed));
         return committed;
     }
 
-    private List<CoordinatorRecord> moves(GroupCoordinatorShard shard, ClusterImage followed) {
-        List<CoordinatorRecord> records = new ArrayList<>();
+    /// The result has the deferred keys that clients must not see.
+    private CoordinatorResult<List<OffsetMoves.Deferred>, CoordinatorRecord> moves(
+            GroupCoordinatorShard shard, ClusterImage followed, List<OffsetMoves.Deferred> before) {
         long nowMs = time.milliseconds();
+        Map<String, OffsetMoves> groups = new LinkedHashMap<>();
         LibraryOffsets.of(shard)
-                .forEach((group, offsets) -> records.addAll(OffsetMoves.of(group, offsets, followed, nowMs)));
-        return records;
+                .forEach((group, offsets) -> groups.put(group, new OffsetMoves(group, offsets, followed, nowMs)));
+        Function<String, OffsetMoves> ofGroup =
+                group -> groups.computeIfAbsent(group, _ -> new OffsetMoves(group, Map.of(), followed, nowMs));
+        List<OffsetMoves.Deferred> stale = new ArrayList<>();
+        for (var transaction : LibraryOffsets.pendingIn(shard))
+            transaction.forEach(
+                    (group, pending) -> stale.addAll(ofGroup.apply(group).defer(pending)));
+        before.forEach(former -> ofGroup.apply(former.group()).dropIfPurged(former));
+        List<CoordinatorRecord> records = new ArrayList<>();
+        groups.values().forEach(moves -> records.addAll(moves.records()));
+        stale.removeIf(one -> !ofGroup.apply(one.group()).isStale(one.key()));
+        return new CoordinatorResult<>(records, stale, null, true, false);
     }
 
     private static Throwable retriable(Throwable failure) {

@@ -17,11 +17,16 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.TransactionResult;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrashedOffsetsTest {
     private static final String GROUP = "billing";
@@ -185,5 +190,63 @@ class TrashedOffsetsTest {
 
         assertThat(offsets()).isEmpty();
         Awaitility.await().until(() -> storedNames().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders, COMMIT, true, 50",
+        "orders, COMMIT, false, 50",
+        "orders, ABORT, true, 42",
+        "orders, ABORT, false, 42",
+        "orders-old, COMMIT, true, 50",
+        "orders-old, COMMIT, false, 50",
+        "orders-old, ABORT, false, 42"
+    })
+    void theOffsetOfAnOpenTransactionEndsAsTheTransactionDoes(
+            String name, TransactionResult result, boolean endsInTrash, long expected) {
+        trashWithOpenTransaction();
+        whileNobodyCoordinates(() -> {});
+
+        if (endsInTrash) endTransaction(result);
+        publish(restore(name.equals("orders") ? orders : RENAMED, name));
+        if (!endsInTrash) endTransaction(result);
+
+        assertThat(offsets()).isEqualTo(Map.of(name, expected));
+        assertThat(storedNames()).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewTopicInheritsNothingFromAnOpenTransaction(boolean purges) {
+        trashWithOpenTransaction();
+
+        publish(create("orders", new Uuid(5, 5)));
+        if (purges) publish(new TrashCommand.PurgeTopic(orders));
+
+        await(node.groups.whenOffsetsFollow(node.image, GROUP));
+        assertThat(node.committed(GROUP, "orders")).isEqualTo(-1);
+        endTransaction(TransactionResult.COMMIT);
+        assertThat(offsets()).isEmpty();
+    }
+
+    private void trashWithOpenTransaction() {
+        commit("orders", 42);
+        var topic = new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+                .setName("orders")
+                .setPartitions(List.of(
+                        new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition().setCommittedOffset(50)));
+        var request = new TxnOffsetCommitRequestData()
+                .setGroupId(GROUP)
+                .setTransactionalId("t")
+                .setProducerId(7)
+                .setTopics(List.of(topic));
+        await(node.groups.commitTransactionalOffsets(GroupNode.context(ApiKeys.TXN_OFFSET_COMMIT), request));
+        publish(new TrashCommand.TrashTopic(orders, Long.MAX_VALUE));
+        await(node.groups.whenOffsetsFollow(node.image, GROUP));
+    }
+
+    private void endTransaction(TransactionResult result) {
+        await(node.groups.completeTransaction(
+                GroupNode.offsets(node.coordinator.partitionFor(GROUP)), 7, (short) 0, 0, result, (short) 1));
     }
 }
