@@ -68,18 +68,29 @@ final class CompactionDriver {
     /// Prepares a compaction of the sealed, fsynced segments below `lastStableOffset`, if one is due.
     Optional<Compaction> prepare(
             LogSettings settings, long lastStableOffset, LogView log, ProducerStates producers, long nowMs) {
-        if (!settings.compaction().enabled() || isBusy()) return Optional.empty();
-        if (!context.damage().ranges().isEmpty()) return Optional.empty();
-        segments.rollWhenOld(settings, nowMs);
-        CompactionPolicy policy = new CompactionPolicy(
+        CompactionPolicy policy = policy(settings, lastStableOffset, log, nowMs);
+        List<Segment> due = due(policy);
+        if (due.isEmpty()) return Optional.empty();
+        running = new SegmentCompaction(context.files(), log, due, policy, producers.lastOffsets());
+        return Optional.of(running);
+    }
+
+    CompactionPolicy policy(LogSettings settings, long lastStableOffset, LogView log, long nowMs) {
+        return new CompactionPolicy(
                 settings,
                 Math.min(lastStableOffset, synced.endOffset()),
                 Math.max(cleanEndOffset, log.startOffset()),
                 nowMs);
+    }
+
+    /// The segments to compact now, if any.
+    List<Segment> due(CompactionPolicy policy) {
+        if (!policy.settings().compaction().enabled()
+                || isBusy()
+                || !context.damage().ranges().isEmpty()) return List.of();
+        segments.rollWhenOld(policy.settings(), policy.nowMs());
         List<Segment> cleanable = policy.cleanable(segments.complete());
-        if (!policy.isDue(cleanable)) return Optional.empty();
-        running = new SegmentCompaction(context.files(), log, cleanable, policy, producers.lastOffsets());
-        return Optional.of(running);
+        return policy.isDue(cleanable) ? cleanable : List.of();
     }
 
     /// Applies a finished compaction and returns the bytes saved. Changes nothing if the compaction failed, its

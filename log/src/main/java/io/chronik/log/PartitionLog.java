@@ -170,7 +170,18 @@ public interface PartitionLog extends AutoCloseable {
     /// Prepares a compaction to run on a background thread, if the topic is compacted and enough of it is dirty. It
     /// covers sealed segments below the [last stable offset][#lastStableOffset]. Empty while another compaction is
     /// running.
-    Optional<Compaction> prepareCompaction(long highWatermark, long nowMs);
+    default Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
+        return prepareCompaction(highWatermark, Long.MAX_VALUE, nowMs);
+    }
+
+    /// The same, but leaves the records from `keptOffset` on alone.
+    Optional<Compaction> prepareCompaction(long highWatermark, long keptOffset, long nowMs);
+
+    /// The offset below which [#prepareCompaction] would compact at most, or 0 if no compaction is due.
+    long compactionEndOffset(long highWatermark, long nowMs);
+
+    /// Seals the active segment, so that it can be deleted while appends go on.
+    void roll();
 
     /// Replaces the source segments with the output of `compaction`, which has run. Changes nothing if it failed,
     /// or if truncation or retention has removed one of its sources meanwhile. Returns the bytes saved. Blocks for

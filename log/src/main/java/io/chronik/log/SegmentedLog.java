@@ -555,10 +555,27 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
+    public Optional<Compaction> prepareCompaction(long highWatermark, long keptOffset, long nowMs) {
         if (uploaded != null) return Optional.empty(); // Removing a tombstone would reveal older values.
         if (repair.isRunning()) return Optional.empty();
-        return compaction.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
+        long limitOffset = Math.min(lastStableOffset(highWatermark).offset(), keptOffset);
+        return compaction.prepare(settings, limitOffset, view, producers, nowMs);
+    }
+
+    @Override
+    public long compactionEndOffset(long highWatermark, long nowMs) {
+        if (uploaded != null || repair.isRunning()) return 0;
+        List<Segment> due = compaction.due(
+                compaction.policy(settings, lastStableOffset(highWatermark).offset(), view, nowMs));
+        return due.isEmpty() ? 0 : due.getLast().nextOffset();
+    }
+
+    @Override
+    public void roll() {
+        Segment last = segments.last();
+        if (failed != null || last == null || last.isEmpty() || !last.isOpen()) return;
+        segments.roll();
+        publish();
     }
 
     @Override

@@ -11,21 +11,23 @@ import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.redrive.Redriven;
 import io.chronik.queues.redrive.Redrives;
-import io.chronik.queues.retention.QueueRetention;
+import io.chronik.queues.retention.QueueHolds;
+import io.chronik.queues.retention.QueueUses;
+import io.chronik.queues.state.StateStore;
 import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
+import io.chronik.server.holds.HoldSource;
 import io.chronik.server.metrics.MetricFamilies;
 import io.chronik.server.partitions.LeadershipListener;
-import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
@@ -34,10 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Plugs dead letters, redrive and the retention of queues into a node. Every node loads this class; each of the
 /// three is built on first use. Thread-safe.
-final class DeadLetterService implements RemovalGuard {
+final class DeadLetterService implements HoldSource {
     private final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
     private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get()));
-    private final Lazy<QueueRetention> retention = new Lazy<>(() -> new QueueRetention(positions()));
+    private final Lazy<QueueHolds> retention = new Lazy<>(this::newHolds);
+    private volatile @Nullable StateStore states;
 
     private volatile @Nullable ClusterContext cluster;
     private volatile QueueUses uses = QueueUses.NONE;
@@ -47,7 +50,8 @@ final class DeadLetterService implements RemovalGuard {
         node.health().add(this::findings);
     }
 
-    void install(ClusterContext installed) {
+    void install(ClusterContext installed, StateStore store) {
+        states = store;
         cluster = installed;
         Extensions.serve(installed, RedriveRequest.TAG, () -> redrives.get().service());
         installed
@@ -56,7 +60,7 @@ final class DeadLetterService implements RemovalGuard {
                         Redrives.PEER_TAG,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> redrives.get().onPeerRequest(request))));
-        installed.replicas().maintenance().guardWith(this);
+        installed.replicas().holds().register(this);
     }
 
     /// Call it in the install phase.
@@ -120,39 +124,54 @@ final class DeadLetterService implements RemovalGuard {
                 : node.peers().to(nodeId, purpose);
     }
 
-    @Override
-    public boolean appliesRetention(Collection<Partition> partitions) {
-        QueueUses now = uses();
-        Map<TopicIdPartition, Long> uncopied = deadLetters
-                .ifBuilt()
-                .map(built -> built.report().neededOffsets())
-                .orElse(Map.of());
-        // Once built, it keeps running, so that its findings are cleared.
-        if (now.isEmpty() && retention.ifBuilt().isEmpty()) return false;
-        var needs = new QueueRetention.Needs(
-                now.dueHeaders(), now.deadLetterGroups(), now.deadLetterTopics(), uncopied, this::firstRedriven);
-        retention.get().check(List.copyOf(partitions), needs);
-        return true;
+    private QueueHolds newHolds() {
+        ClusterContext node = cluster();
+        return new QueueHolds(new QueueHolds.Ports(
+                node.metadata()::image,
+                this::uses,
+                Objects.requireNonNull(states),
+                this::firstRedriven,
+                node.node().clock(),
+                node.node().lanes().lane("queue holds"),
+                node.node().lanes().diskReaders()));
     }
 
-    @Override
-    public boolean mayKeep(Partition partition) {
-        return !uses().isEmpty() && retention.get().mayKeep(partition.id());
-    }
-
-    private ToLongFunction<TopicIdPartition> firstRedriven() {
+    private CompletableFuture<ToLongFunction<TopicIdPartition>> firstRedriven() {
         boolean hasLedger =
                 cluster().metadata().image().topic(InternalTopics.REDRIVE).isPresent();
-        return hasLedger ? redrives.get().firstUnfinished() : _ -> Long.MAX_VALUE;
+        return hasLedger ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
     }
 
-    /// Only the leader counts, so that a removal is reported once.
+    private boolean mayHold() {
+        return !uses().isEmpty()
+                || cluster().metadata().image().tiers().restores().isUnfinished();
+    }
+
+    @Override
+    public String name() {
+        return QueueHolds.NAME;
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        return mayHold() ? retention.get().holds(partition, wanted) : NOTHING_HELD;
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+        return mayHold() ? retention.get().preview(partition, wanted) : NOTHING_HELD;
+    }
+
+    @Override
+    public boolean needsLocalLog() {
+        return mayHold() && retention.get().needsLocalLog();
+    }
+
     @Override
     public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
-        if (!partition.view().leading()
-                || InternalTopics.contains(partition.id().topic())) return UNWATCHED;
-        Map<String, String> dueHeaders = uses().dueHeaders();
-        return dueHeaders.isEmpty() ? UNWATCHED : retention.get().watch(partition, endOffset, cause, dueHeaders);
+        return mayHold()
+                ? retention.get().beforeRemoval(partition, endOffset, cause)
+                : HoldSource.super.beforeRemoval(partition, endOffset, cause);
     }
 
     private List<String> findings() {

@@ -3,6 +3,7 @@ package io.chronik.queues;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.queues.api.ShareApis;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.QueueSettings;
@@ -65,7 +66,11 @@ record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApi
                 !group.deadLetterTopic().isEmpty(),
                 new QueueSettings.Backoff(group.backoffMs(), group.backoffMaxMs()),
                 group.delayEnabled() && !topic.isEmpty()
-                        ? new QueueSettings.Delay(true, group.delayHeader(), retentionMs(node, image, topic))
+                        ? QueueSettings.Delay.of(
+                                group.delayHeader(),
+                                retentionMs(node, image, topic),
+                                !group.deadLetterTopic().isEmpty(),
+                                MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE)
                         : QueueSettings.Delay.OFF,
                 group.keyOrder(),
                 limits(node, image));

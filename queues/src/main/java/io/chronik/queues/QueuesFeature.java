@@ -27,7 +27,7 @@ public final class QueuesFeature implements Feature {
     @Override
     public void install(ClusterContext cluster) {
         StateStore store = ShareStates.install(cluster);
-        deadLetters.install(cluster);
+        deadLetters.install(cluster, store);
         Lazy<QueueService> service =
                 new Lazy<>(() -> QueueService.start(cluster, store, deadLetters.outboxes(), deadLetters.redrives()));
         cluster.node().lifecycle().onStop(service);

@@ -11,10 +11,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.queues.deadletter.Destination;
+import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.replication.Partition;
 import io.chronik.server.net.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,14 +26,17 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -42,6 +49,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Delayed and redriven records on two nodes, with frequent retention checks.
 @SuppressWarnings("NullAway.Init")
@@ -133,6 +142,102 @@ class KeptRecordsOnNodesTest {
                         .all()
                         .get())
                 .hasMessageContaining("chronik.deletion.protection");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "held_back_jobs, chronik.share.key.order.enable, true, 1",
+        "retried_jobs, chronik.share.retry.backoff.ms, 200000, 2",
+        "failed_jobs, errors.deadletterqueue.topic.name, dlq.missing, 3"
+    })
+    void jobsThatTheirGroupMakesWaitOutlastRetentionOnANewLeader(String kind, String setting, String value, byte answer)
+            throws IOException {
+        // Given three jobs of one key, the first of which was answered
+        Uuid id = cluster.createQueue(kind, List.of(1, 2));
+        set(ConfigResource.Type.GROUP, kind, setting, value);
+        for (int i = 0; i < 3; i++) produce(kind, 0, "k");
+        try (RawClient client = cluster.connect(1)) {
+            ShareRequests ann = new ShareRequests(kind, "ann", id);
+            nextDelivery(client, ann);
+            assertThat(errorOf(ask(client, ann.acknowledge(0, 0, answer)))).isEqualTo(Errors.NONE);
+        }
+
+        // When
+        set(ConfigResource.Type.TOPIC, kind, "retention.bytes", "0");
+        await(cluster.admin
+                .alterPartitionReassignments(
+                        Map.of(new TopicPartition(kind, 0), Optional.of(new NewPartitionReassignment(List.of(2)))))
+                .all());
+
+        // Then
+        eventually(() -> assertThat(cluster.node(2)
+                        .context()
+                        .image()
+                        .partition(new TopicPartition(kind, 0))
+                        .orElseThrow()
+                        .leader())
+                .isEqualTo(2));
+        awaitRetentionChecks();
+        assertThat(startOffset(kind, 0)).isZero();
+        try (ExtensionClient client =
+                new ExtensionClient(Map.of("bootstrap.servers", "127.0.0.1:" + cluster.port(1)))) {
+            eventually(() -> assertThat(client.send(HoldsRequest.extension(), new HoldsRequest(kind))
+                            .holds())
+                    .singleElement()
+                    .matches(
+                            hold -> hold.kind().equals(kind) && hold.holder().equals(kind) && hold.expiredBytes() > 0));
+        }
+        await(cluster.admin.deleteShareGroups(List.of(kind)).all());
+        eventually(() -> assertThat(startOffset(kind, 0)).isEqualTo(3));
+    }
+
+    @Test
+    void noReplicaCompactsAJobThatIsNotDue() {
+        // Given
+        Uuid id = cluster.createQueue("latest", List.of(1, 2));
+        set(ConfigResource.Type.GROUP, "latest", "chronik.share.delay.enable", "true");
+        set(ConfigResource.Type.TOPIC, "latest", "cleanup.policy", "compact");
+        set(ConfigResource.Type.TOPIC, "latest", "segment.ms", "1");
+        produce("latest", 0, "other");
+        awaitRetentionChecks();
+        produce("latest", 0, "k", dueInAnHour());
+        produce("latest", 0, "k");
+
+        for (int node : List.of(1, 2)) {
+            var replicas = cluster.node(node).context().cluster().replicas();
+            Partition replica =
+                    replicas.find(new TopicIdPartition(id, 0, "latest")).orElseThrow();
+            eventually(() -> assertThat(replica.view().highWatermark()).isEqualTo(3));
+            eventually(() -> {
+                // When
+                replicas.maintenance().compact();
+
+                // Then
+                assertThat(replica.view().log().cleanEndOffset()).isOne();
+            });
+        }
+    }
+
+    @Test
+    void aJobOfTheLargestSizeGetsItsDeadLetter() throws IOException {
+        Uuid id = cluster.createQueue("large", List.of(1));
+        cluster.createQueue("dlq.large", List.of(2));
+        set(ConfigResource.Type.TOPIC, "dlq.large", Destination.ENABLE, "true");
+        set(ConfigResource.Type.GROUP, "large", DeadLetter.TOPIC_SETTING, "dlq.large");
+        cluster.produce("large", 1, (1 << 20) - 100);
+
+        try (RawClient client = cluster.connect(1)) {
+            ShareRequests ann = new ShareRequests("large", "ann", id);
+            nextDelivery(client, ann);
+            ask(client, ann.acknowledge(0, 0, Acknowledgement.REJECT));
+        }
+
+        TopicPartition letters = new TopicPartition("dlq.large", 0);
+        eventually(() -> assertThat(await(cluster.admin
+                                .listOffsets(Map.of(letters, OffsetSpec.latest()))
+                                .partitionResult(letters))
+                        .offset())
+                .isOne());
     }
 
     private static String nextDelivery(RawClient client, ShareRequests member) {

@@ -485,6 +485,13 @@ public final class Partition {
         return deleteOldSegments(replica.log.view().startOffset());
     }
 
+    /// See [PartitionLog#roll].
+    public void roll() {
+        if (replica.isClosed()) return;
+        replica.log.roll();
+        replica.publish();
+    }
+
     /// How far [#deleteOldSegments()] would delete now.
     public RetentionReach retentionReach() {
         long nowMs = replica.wallClock.retentionNowMs();
@@ -501,10 +508,23 @@ public final class Partition {
     /// Prepares a compaction if one is due. The caller runs it on a background thread and passes it to
     /// [#completeCompaction].
     public Optional<Compaction> prepareCompaction() {
+        return prepareCompaction(Long.MAX_VALUE);
+    }
+
+    /// The same, but leaves the records from `keptOffset` on alone.
+    public Optional<Compaction> prepareCompaction(long keptOffset) {
         // A compaction sets the time at which tombstones expire.
         return replica.isClosed() || replica.wallClock.isInDoubt()
                 ? Optional.empty()
-                : replica.log.prepareCompaction(replica.highWatermark(), replica.wallClock.retentionNowMs());
+                : replica.log.prepareCompaction(
+                        replica.highWatermark(), keptOffset, replica.wallClock.retentionNowMs());
+    }
+
+    /// See [PartitionLog#compactionEndOffset].
+    public long compactionEndOffset() {
+        return replica.isClosed() || replica.wallClock.isInDoubt()
+                ? 0
+                : replica.log.compactionEndOffset(replica.highWatermark(), replica.wallClock.retentionNowMs());
     }
 
     /// Applies a finished compaction, and returns the bytes saved.

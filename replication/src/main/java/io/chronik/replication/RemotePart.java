@@ -33,5 +33,10 @@ public record RemotePart(
     public interface Reader {
         /// The log of `view` with the copy before it. Does not block.
         LogView over(PartitionView view);
+
+        /// The size of the copy.
+        default long sizeBytes() {
+            return 0;
+        }
     }
 }

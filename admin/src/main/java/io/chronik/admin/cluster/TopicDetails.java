@@ -1,6 +1,7 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.holds.TopicHolds;
 import io.chronik.admin.link.MirrorOf;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
 import java.util.Comparator;
@@ -27,7 +28,8 @@ public record TopicDetails(
         List<Setting> configs,
         List<Partition> partitions,
         Optional<MirrorOf> mirror,
-        Optional<TopicStorage> storage) {
+        Optional<TopicStorage> storage,
+        Optional<TopicHolds> held) {
     /// `replicas` is the replication factor of partition 0.
     public record Summary(String name, String id, boolean internal, int partitions, int replicas) {}
 
@@ -50,11 +52,22 @@ public record TopicDetails(
                 settings(admin, topic.name()),
                 partitions(admin, topic),
                 Optional.ofNullable(mirrors.get(topic.name())),
+                Optional.empty(),
                 Optional.empty());
     }
 
     public TopicDetails withStorage(Optional<TopicStorage> tiers) {
-        return new TopicDetails(summary, configs, partitions, mirror, tiers);
+        return new TopicDetails(summary, configs, partitions, mirror, tiers, held);
+    }
+
+    public TopicDetails withHolds(TopicHolds holds) {
+        return new TopicDetails(
+                summary,
+                configs,
+                partitions,
+                mirror,
+                storage,
+                Optional.of(holds).filter(found -> !found.holds().isEmpty()));
     }
 
     public static Summary summary(TopicDescription topic) {

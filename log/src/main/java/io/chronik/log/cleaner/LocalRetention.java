@@ -25,7 +25,19 @@ public record LocalRetention(
         int expired = new RetentionPolicy(expiry(nowMs), startOffset, highWatermark, nowMs).deletable(segments);
         if (uploaded == null) return expired;
         long limitOffset = Math.min(highWatermark, uploaded.endOffset());
-        return Math.max(expired, new RetentionPolicy(local(), startOffset, limitOffset, nowMs).deletable(segments));
+        var copies = tiering.enabled()
+                ? segments.stream().map(segment -> LocalCopy.of(segment, nowMs)).toList()
+                : segments;
+        return Math.max(expired, new RetentionPolicy(local(), startOffset, limitOffset, nowMs).deletable(copies));
+    }
+
+    /// A segment with a timestamp in the future ages from its last append. The store keeps its records.
+    private record LocalCopy(long nextOffset, int sizeBytes, long newestMs) implements SegmentInfo {
+        static SegmentInfo of(SegmentInfo segment, long nowMs) {
+            return segment.newestMs() > nowMs
+                    ? new LocalCopy(segment.nextOffset(), segment.sizeBytes(), segment.appendedMs())
+                    : segment;
+        }
     }
 
     public RetentionReach reach(

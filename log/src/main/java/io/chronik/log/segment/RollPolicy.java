@@ -22,7 +22,12 @@ public final class RollPolicy {
 
     /// Whether to roll by age alone, without an append.
     public static boolean rollsByAge(Segment segment, LogSettings settings, long nowMs) {
-        return !segment.isEmpty() && isOld(segment, settings, nowMs);
+        // A first timestamp in the future must not keep a tiered segment active, and so on the disk.
+        boolean agesFromCreation = settings.tiering().enabled() && segment.bornMs() > nowMs;
+        return !segment.isEmpty()
+                && (agesFromCreation
+                        ? nowMs - segment.createdMs() > settings.segment().ms()
+                        : isOld(segment, settings, nowMs));
     }
 
     private static boolean isOld(Segment segment, LogSettings settings, long nowMs) {

@@ -29,6 +29,9 @@ public final class Segment implements SegmentInfo {
     /// An upper bound on when the newest batch without a timestamp was appended, or -1 if there is no such batch.
     private long untimedMs = -1;
 
+    /// The last append since the log was opened.
+    private long writtenMs;
+
     private int bytesSinceIndexed;
 
     /// The index of an active segment. Null once the segment is sealed; [SegmentIndexes] then finds it.
@@ -115,6 +118,11 @@ public final class Segment implements SegmentInfo {
     @Override
     public long newestMs() {
         return Math.max(maxTimestamp, untimedMs);
+    }
+
+    @Override
+    public long appendedMs() {
+        return Math.max(createdMs, writtenMs);
     }
 
     public long untimedMs() {
@@ -224,6 +232,7 @@ public final class Segment implements SegmentInfo {
         file.addRecent((int) (BatchHeader.baseOffset(buffer, at) - baseOffset), sizeBytes);
         onAppended(buffer, at, sizeBytes, indexIntervalBytes);
         if (BatchHeader.maxTimestamp(buffer, at) < 0) onUntimed(nowMs);
+        writtenMs = nowMs;
     }
 
     /// Ends appends, and returns the complete index for the caller to write and cache.

@@ -11,4 +11,9 @@ public interface SegmentInfo {
     /// The time of the newest record, for decisions that must not be made too early. A record without a timestamp
     /// has the time of its append. Returns -1 if the time is unknown.
     long newestMs();
+
+    /// About when the last batch was appended, whatever its timestamps say.
+    default long appendedMs() {
+        return newestMs();
+    }
 }

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// What the outboxes of a node have written and still hold, for metrics, health findings, the log and retention.
+/// What the outboxes of a node have written and still hold, for metrics, health findings and the log.
 /// Thread-safe.
 public final class DeadLetterReport {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReport.class);
@@ -21,10 +20,7 @@ public final class DeadLetterReport {
     private static final int MAX_FINDINGS = 10;
 
     private record Backlog(
-            Letters letters,
-            long firstOffset,
-            long count,
-            @Nullable String stall) {}
+            Letters letters, long count, @Nullable String stall) {}
 
     private record Line(String groupId, String message) {}
 
@@ -38,9 +34,9 @@ public final class DeadLetterReport {
     }
 
     /// Call it on the outbox's lane.
-    synchronized void onBacklog(Outbox outbox, Letters letters, long firstOffset, long count) {
+    synchronized void onBacklog(Outbox outbox, Letters letters, long count) {
         String stall = outbox.stall().orElse(null);
-        backlogs.put(outbox, new Backlog(letters, firstOffset, count, stall));
+        backlogs.put(outbox, new Backlog(letters, count, stall));
         if (stall != null) warn(letters, LOG.atWarn().addKeyValue("reason", stall), "dead letters are stalled");
     }
 
@@ -77,13 +73,6 @@ public final class DeadLetterReport {
     /// How many outboxes are stalled.
     public synchronized long stalledCount() {
         return backlogs.values().stream().filter(one -> one.stall() != null).count();
-    }
-
-    /// For each partition, the lowest offset that an outbox still has to copy.
-    public synchronized Map<TopicIdPartition, Long> neededOffsets() {
-        Map<TopicIdPartition, Long> needed = new HashMap<>();
-        for (Backlog one : backlogs.values()) needed.merge(one.letters().storedIn(), one.firstOffset(), Math::min);
-        return needed;
     }
 
     /// One sentence for each group whose dead letters are stalled.

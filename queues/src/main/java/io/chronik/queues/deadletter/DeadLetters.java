@@ -48,7 +48,7 @@ public final class DeadLetters implements Outbox.Factory {
         return destinations;
     }
 
-    WallClock clock() {
+    public WallClock clock() {
         return clock;
     }
 

@@ -5,6 +5,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.ListValue;
+import io.chronik.server.config.TopicSettings;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -16,7 +17,9 @@ public sealed interface Destination {
     String ENABLE = "errors.deadletterqueue.group.enable";
 
     /// The topic does not exist, and the node may create it.
-    record ToCreate(String topic) implements Destination {}
+    ///
+    /// @param configs what it needs to take the source topic's records
+    record ToCreate(String topic, Map<String, String> configs) implements Destination {}
 
     /// @param reason what is wrong, and how to fix it
     record Unusable(String reason) implements Destination {}
@@ -47,7 +50,7 @@ public sealed interface Destination {
         if (topic == null) {
             return isTrue(configs.nodeValue("errors.deadletterqueue.auto.create.topics.enable")
                             .orElse(""))
-                    ? new ToCreate(name)
+                    ? toCreate(configs, name, source.topic())
                     : unusable(name, "does not exist. Run: chronik topic create " + name + " -c " + ENABLE + "=true");
         }
         if (!isTrue(configs.topicValue(name, ENABLE).orElse("")))
@@ -58,11 +61,29 @@ public sealed interface Destination {
                 new TopicIdPartition(
                         topic.id(), source.partition() % topic.partitions().size(), name),
                 isTrue(group.getOrDefault("errors.deadletterqueue.copy.record.enable", "true")),
-                Integer.parseInt(configs.topicValue(name, "max.message.bytes")
-                        .orElseThrow()
-                        .strip()),
+                maxBatchBytes(configs, name, source.topic()),
                 ListValue.elements(configs.topicValue(name, "cleanup.policy").orElseThrow())
                         .contains("compact"));
+    }
+
+    private static ToCreate toCreate(EffectiveConfig configs, String topic, String source) {
+        int sourceBytes = maxMessageBytes(configs, source);
+        return new ToCreate(
+                topic,
+                sourceBytes > maxMessageBytes(configs, topic)
+                        ? Map.of("max.message.bytes", Integer.toString(sourceBytes))
+                        : Map.of());
+    }
+
+    /// A limit below the source topic's is meant as it is.
+    private static int maxBatchBytes(EffectiveConfig configs, String topic, String source) {
+        int maxBytes = maxMessageBytes(configs, topic);
+        return maxBytes < maxMessageBytes(configs, source) ? maxBytes : TopicSettings.withRoomForDeadLetter(maxBytes);
+    }
+
+    private static int maxMessageBytes(EffectiveConfig configs, String topic) {
+        return Integer.parseInt(
+                configs.topicValue(topic, "max.message.bytes").orElseThrow().strip());
     }
 
     /// The sentence that tells an operator how to change a topic's setting.

@@ -8,6 +8,7 @@ import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param storedIn where the failed records are: `source`, or for redriven ones a partition of a dead-letter topic
 record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedIn) {
+    private static final int HIGH_ZSTD_LEVEL = 12;
+
     /// @param covered the first of the requested records; once `records` are durable, these are done
     /// @param withoutOriginal how many of them had left the log
     record Batch(List<Dead> covered, MemoryRecords records, int letterCount, int withoutOriginal, boolean lacksKey) {}
@@ -51,10 +54,23 @@ record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedI
         }
         return new Batch(
                 dead.subList(0, covered),
-                MemoryRecords.withRecords(Compression.NONE, letters.toArray(SimpleRecord[]::new)),
+                pack(letters.toArray(SimpleRecord[]::new), read.codec(), to.maxBatchBytes()),
                 letters.size(),
                 withoutOriginal,
                 letters.stream().anyMatch(letter -> letter.key() == null));
+    }
+
+    /// A letter that is too large is compressed as its original was. Its producer may have used a higher level, so a
+    /// stronger codec is the last resort.
+    private static MemoryRecords pack(SimpleRecord[] letters, CompressionType codec, int maxBytes) {
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, letters);
+        if (batch.sizeInBytes() <= maxBytes || codec == CompressionType.NONE) return batch;
+        batch = MemoryRecords.withRecords(Compression.of(codec).build(), letters);
+        boolean mayFit = batch.sizeInBytes() > maxBytes && batch.sizeInBytes() / 4 <= maxBytes;
+        return mayFit
+                ? MemoryRecords.withRecords(
+                        Compression.zstd().level(HIGH_ZSTD_LEVEL).build(), letters)
+                : batch;
     }
 
     boolean needsRead(Destination.Ready to) {

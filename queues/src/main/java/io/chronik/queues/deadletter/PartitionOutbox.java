@@ -5,6 +5,7 @@ import io.chronik.queues.deadletter.DeadOffsets.Cause;
 import io.chronik.queues.deadletter.DeadOffsets.Dead;
 import io.chronik.queues.partition.DeadLetterRange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -93,7 +94,7 @@ final class PartitionOutbox implements Outbox {
     private void publish() {
         long count = waiting.count() + setAside.count();
         if (count == 0) node.report().onIdle(this);
-        else node.report().onBacklog(this, letters, Math.min(waiting.firstOffset(), setAside.firstOffset()), count);
+        else node.report().onBacklog(this, letters, count);
     }
 
     private void schedulePass() {
@@ -116,9 +117,9 @@ final class PartitionOutbox implements Outbox {
         }
         switch (node.destinations().of(letters.groupId(), letters.source())) {
             case Destination.Unusable(String reason) -> onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));
-            case Destination.ToCreate(String topic) ->
+            case Destination.ToCreate(String topic, Map<String, String> configs) ->
                 await(
-                        node.client().createDeadLetterTopic(topic),
+                        node.client().createDeadLetterTopic(topic, configs),
                         dead,
                         failure -> Obstacle.ofCreation(topic, failure),
                         _ -> finish(FIRST_RETRY_MS));

@@ -114,11 +114,12 @@ public record PeerTopicClient(
     }
 
     @Override
-    public CompletionStage<?> createDeadLetterTopic(String name) {
+    public CompletionStage<?> createDeadLetterTopic(String name, Map<String, String> configs) {
         CreatableTopic topic =
                 new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
         topic.configs().add(config(Destination.ENABLE, "true"));
         topic.configs().add(config("message.timestamp.type", "CreateTime"));
+        configs.forEach((key, value) -> topic.configs().add(config(key, value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
         request.topics().add(topic);
         return metadata.submit(ControllerRequests.CREATE_TOPICS, request).thenAccept(response -> {

@@ -8,16 +8,19 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// The result of reading some offsets of a partition. A requested offset below `endOffset` that is not in `records`
 /// has been deleted or compacted. Nothing is known about the later ones.
-public record Selection(Map<Long, Record> records, long endOffset) {
+///
+/// @param codec of the batch that has the first of `records`
+public record Selection(Map<Long, Record> records, long endOffset, CompressionType codec) {
     /// For a read below the log start offset.
     public static Selection deletedBefore(long startOffset) {
-        return new Selection(Map.of(), startOffset);
+        return new Selection(Map.of(), startOffset, CompressionType.NONE);
     }
 
     /// Picks `offsets` from `batches`, which were fetched at the first of them. The result covers at least that one.
@@ -34,12 +37,13 @@ public record Selection(Map<Long, Record> records, long endOffset) {
         long endOffset = Math.min(picker.endOffset, picker.tooLargeOffset);
         if (endOffset <= firstOffset)
             throw new OffsetNotAvailableException("the leader does not serve offset " + firstOffset + " yet");
-        return new Selection(picker.records, endOffset);
+        return new Selection(picker.records, endOffset, picker.codec);
     }
 
     private static final class Picker {
         private final NavigableSet<Long> wanted;
         private final Map<Long, Record> records = new HashMap<>();
+        private CompressionType codec = CompressionType.NONE;
         private long leftBytes;
         private long endOffset;
         private long tooLargeOffset = Long.MAX_VALUE;
@@ -55,6 +59,7 @@ public record Selection(Map<Long, Record> records, long endOffset) {
             if (next != null && next <= batch.lastOffset()) {
                 if (!batch.isValid() && !records.isEmpty()) return false;
                 batch.ensureValid();
+                if (records.isEmpty()) codec = batch.compressionType();
                 if (!BatchRecords.forEach(batch, this::pick, this::onTooLarge)) return false;
             }
             endOffset = batch.nextOffset();

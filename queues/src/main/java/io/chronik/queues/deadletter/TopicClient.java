@@ -1,6 +1,7 @@
 package io.chronik.queues.deadletter;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -15,5 +16,5 @@ public interface TopicClient {
     CompletionStage<?> produce(TopicIdPartition partition, MemoryRecords batch);
 
     /// Creates a dead-letter topic with the cluster's defaults.
-    CompletionStage<?> createDeadLetterTopic(String name);
+    CompletionStage<?> createDeadLetterTopic(String name, Map<String, String> configs);
 }

@@ -3,17 +3,27 @@ package io.chronik.queues.deadletter;
 import io.chronik.base.Lane;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/// Limits how many outboxes of a node hold records in memory at a time. The others wait in order, each at most once.
+/// Limits how many tasks hold records in memory at a time. The others wait in order, each at most once.
 /// Thread-safe.
-final class Turns {
+public final class Turns {
     private final Lane lane;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private int free;
 
-    Turns(Lane lane, int count) {
+    public Turns(Lane lane, int count) {
         this.lane = lane;
         this.free = count;
+    }
+
+    /// Starts `task` when it is its turn, which ends with the task. It must not block.
+    public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> task) {
+        CompletableFuture<Void> granted = new CompletableFuture<>();
+        CompletableFuture<T> result = granted.thenCompose(_ -> task.get()).whenComplete((_, _) -> release());
+        take(() -> granted.complete(null));
+        return result;
     }
 
     /// Runs `holder` when it is its turn. It must not block, and must lead to exactly one [#release].

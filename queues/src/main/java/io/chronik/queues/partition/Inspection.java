@@ -4,6 +4,7 @@ import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.scan.RecordScan;
+import java.util.List;
 
 /// Reads the keys and due times of runs that are in the window without them: after a load, after a change of
 /// settings, and when a record has been parked. It goes by ascending offset, so the records of a key line up in order.
@@ -34,6 +35,16 @@ final class Inspection {
             if (forgetKeys) reset = reset.withKey(RecordScan.NO_KEY);
             if (reset.state() == State.BLOCKED) lifecycle.makeAvailable(reset);
             else table.add(reset);
+        }
+    }
+
+    /// Looks again for the records below `endOffset` that hold back their key until some time.
+    void recheckWaiting(long endOffset) {
+        for (Run run : List.copyOf(table.all())) {
+            boolean waits = run.state() == State.DELAYED || run.state() == State.BACKING_OFF;
+            if (!waits || !run.hasKey() || run.firstOffset() >= endOffset) continue;
+            table.remove(run);
+            table.add(run.withInspected(false));
         }
     }
 

@@ -37,7 +37,7 @@ final class Intake {
     RecordScan recordScan() {
         QueueSettings.Delay delay = lifecycle.settings().delay();
         if (!delay.enabled()) return RecordScan.ofKeys();
-        return RecordScan.ofDueTimes(delay.header(), delay.retentionMs(), needsKeys());
+        return RecordScan.ofDueTimes(delay.header(), delay.retentionMs(), delay.forms(), needsKeys());
     }
 
     long batchEndOffset() {
@@ -73,7 +73,8 @@ final class Intake {
 
     private void admitRecords(LogRead.Batch batch, long room, long nowMs) {
         QueueSettings.Delay delay = lifecycle.settings().delay();
-        if (delay.enabled()) dueIndex.use(new DelayRule(delay.header(), delay.retentionMs(), !needsKeys()), nowMs);
+        if (delay.enabled())
+            dueIndex.use(new DelayRule(delay.header(), delay.retentionMs(), delay.forms(), !needsKeys()), nowMs);
         batchEndOffset = batch.lastOffset() + 1;
         Sorter sorter = new Sorter(room, nowMs);
         long stoppedAt = recordScan().scan(batch, window.endOffset(), sorter);
@@ -115,6 +116,11 @@ final class Intake {
             if (!parks || settings.window() == QueueSettings.Window.OFFSETS) room--;
             window.extendTo(offset + 1);
             return true;
+        }
+
+        @Override
+        public void onSeconds(long offset) {
+            lifecycle.onDueTimeInSeconds(offset);
         }
 
         private void park(long offset, boolean keyBusy, long keyHash, long dueMs) {

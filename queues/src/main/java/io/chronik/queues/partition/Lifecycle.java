@@ -88,6 +88,11 @@ final class Lifecycle {
         else makeAvailable(run);
     }
 
+    /// The record waits for its time, and is reported as malformed.
+    void onDueTimeInSeconds(long offset) {
+        counters.onInvalidDueTime(offset, DueTime.MALFORMED);
+    }
+
     void makeAvailable(Run run) {
         boolean blocked = run.hasKey() && keys.head(run.keyHash()) != run.firstOffset();
         blocked |= run.hasKey() && reservedKeys.contains(run.keyHash());

@@ -1,5 +1,7 @@
 package io.chronik.queues.partition;
 
+import io.chronik.queues.partition.scan.DueForms;
+
 /// The settings of a share group, as they apply to one topic.
 ///
 /// @param maxRecordLocks the size of the window
@@ -56,8 +58,21 @@ public record QueueSettings(
 
     /// @param header the record header that holds the due time
     /// @param retentionMs the topic's `retention.ms`, which is the longest valid delay; negative if unlimited
-    public record Delay(boolean enabled, String header, long retentionMs) {
+    public record Delay(boolean enabled, String header, long retentionMs, DueForms forms) {
         public static final Delay OFF = new Delay(false, "chronik.due", -1);
+
+        public Delay(boolean enabled, String header, long retentionMs) {
+            this(enabled, header, retentionMs, DueForms.STRICT);
+        }
+
+        /// A doubtful due time makes a dead letter. Without a dead-letter topic it is believed, or its record would be
+        /// delivered early.
+        ///
+        /// @param isUpgraded whether every possible leader reads the common notations
+        public static Delay of(String header, long retentionMs, boolean deadLetters, boolean isUpgraded) {
+            DueForms forms = deadLetters ? DueForms.COMMON : DueForms.COMMON_AND_SECONDS;
+            return new Delay(true, header, deadLetters ? retentionMs : -1, isUpgraded ? forms : DueForms.STRICT);
+        }
     }
 
     /// Bounds on the records that wait outside the window. At a bound, the partition reads no further.

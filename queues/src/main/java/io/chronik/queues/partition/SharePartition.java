@@ -103,6 +103,11 @@ public final class SharePartition {
         advance(nowMs);
     }
 
+    /// The log has been compacted below `endOffset`. A record that is gone must not hold back its key any longer.
+    public void onCompacted(long endOffset) {
+        inspection.recheckWaiting(endOffset);
+    }
+
     /// Ends the locks and waits that are over.
     public void advance(long nowMs) {
         window.advance(nowMs);

@@ -81,7 +81,7 @@ final class ContentReader {
         for (RedrivenRecord record : wanted) {
             if (positionOf(record) >= read.endOffset()) continue;
             Record stored = read.records().get(positionOf(record));
-            if (stored != null && record.isReadFromSource) window.onContentRead(record, contentOf(stored));
+            if (stored != null && record.isReadFromSource) onContent(record, contentOf(stored));
             else if (stored == null || !onLetter(record, stored)) {
                 window.onLost(record);
                 lost++;
@@ -90,6 +90,11 @@ final class ContentReader {
         if (lost > 0) node.report().onLost(groupId, source, lost);
         isReading = false;
         onChange.run();
+    }
+
+    private void onContent(RedrivenRecord record, SimpleRecord content) {
+        window.onContentRead(
+                record, content, lane.nowMs(), node.deadLetters().clock().nowMs());
     }
 
     /// A batch can be built with no other negative timestamp than -1.
@@ -108,7 +113,7 @@ final class ContentReader {
         window.onLetterRead(record, letter.offset(), lane.nowMs());
         record.isReadFromSource = !letter.isCopy();
         if (letter.isCopy()) {
-            window.onContentRead(
+            onContent(
                     record,
                     new SimpleRecord(
                             letter.timestampMs(), stored.key(), stored.value(), DeadLetter.originalHeaders(stored)));
@@ -119,8 +124,10 @@ final class ContentReader {
     /// A record that can never be read must not hold up those behind it.
     private void onFailed(RedrivenRecord first, Throwable failure) {
         Errors error = ErrorMapping.of(failure);
-        if (error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE)
+        if (error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE) {
             first.untilMs = lane.nowMs() + UNREADABLE_RETRY_MS;
+            first.wasRead = true;
+        }
         node.report().onFailure(groupId, source, "cannot read redriven records; retrying", error);
         lane.after(RETRY_MS, () -> {
             isReading = false;

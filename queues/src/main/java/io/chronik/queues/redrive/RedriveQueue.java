@@ -59,6 +59,11 @@ final class RedriveQueue implements Redriven {
     private boolean isKnown;
 
     private long unfinishedCount;
+
+    /// How often new letters were announced, and how many of those announcements the last response covers.
+    private long wakeCount;
+
+    private long coveredWakeCount;
     private boolean mayHaveNew;
     private boolean isExchanging;
     private boolean isClosed;
@@ -79,16 +84,21 @@ final class RedriveQueue implements Redriven {
     /// Asks the ledger for letters now, and from time to time.
     void start() {
         if (isClosed) return;
-        if (node.ledger().exists()) wake();
+        if (node.ledger().exists()) lane.execute(this::takeNew);
         poll = lane.after(POLL_MS, this::start);
     }
 
     /// The ledger has new letters. Any thread.
     void wake() {
         lane.execute(() -> {
-            mayHaveNew = true;
-            proceed();
+            wakeCount++;
+            takeNew();
         });
+    }
+
+    private void takeNew() {
+        mayHaveNew = true;
+        proceed();
     }
 
     @Override
@@ -118,6 +128,13 @@ final class RedriveQueue implements Redriven {
     @Override
     public Set<Long> keyHashes() {
         return window.keyHashes();
+    }
+
+    @Override
+    public boolean hasUnknownKeys() {
+        if (!window.ordersKeys() || isClosed) return false;
+        boolean lacksLetters = !isKnown || coveredWakeCount < wakeCount || unfinishedCount > window.size();
+        return (lacksLetters && node.ledger().exists()) || window.hasUnreadKeys();
     }
 
     @Override
@@ -215,8 +232,8 @@ final class RedriveQueue implements Redriven {
     private void exchange() {
         List<Entry> changes = window.changes();
         // Refills ride on writes, so that a ledger that has nothing more to give is not asked in a loop.
-        boolean refills = unfinishedCount > window.size()
-                && (window.size() == 0 || (!changes.isEmpty() && window.openCount() <= window.capacity() / 2));
+        boolean refills =
+                unfinishedCount > window.size() && (window.size() == 0 || (!changes.isEmpty() && isWorthRefilling()));
         boolean takes = mayHaveNew || refills;
         sent.addAll(unsent);
         unsent.clear();
@@ -225,6 +242,7 @@ final class RedriveQueue implements Redriven {
             return;
         }
         isExchanging = true;
+        long covered = takes ? wakeCount : coveredWakeCount;
         mayHaveNew = false;
         TopicIdPartition source = owner.source();
         QueueId id = new QueueId(owner.groupId(), source.topicId(), source.partition());
@@ -232,6 +250,7 @@ final class RedriveQueue implements Redriven {
                 .send(new LedgerRequest.Exchange(id, owner.leaderEpoch(), changes, takes ? window.capacity() : 0))
                 .whenComplete((response, failure) -> lane.execute(() -> {
                     if (isClosed) return;
+                    if (failure == null) coveredWakeCount = covered;
                     // If the ledger has been deleted, the records in the window must still be able to end.
                     if (window.size() > 0 && !node.ledger().exists())
                         onExchanged(changes, new LedgerResponse.Exchanged(List.of(), 0));
@@ -239,6 +258,12 @@ final class RedriveQueue implements Redriven {
                     else if (response instanceof LedgerResponse.Exchanged exchanged) onExchanged(changes, exchanged);
                     else close();
                 }));
+    }
+
+    /// Half of the window is free, or all the rest fits.
+    private boolean isWorthRefilling() {
+        long openCount = window.openCount();
+        return openCount <= window.capacity() / 2 || unfinishedCount - window.size() <= window.capacity() - openCount;
     }
 
     private void onExchanged(List<Entry> changes, LedgerResponse.Exchanged response) {

@@ -22,8 +22,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -40,6 +42,7 @@ import org.apache.kafka.common.resource.ResourceType;
 record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveReport report)
         implements ExtensionService<RedriveRequest, RedriveResponse> {
     private static final int MAX_GROUP_CHARS = 1_000;
+    private static final long WAKE_PATIENCE_MS = 3_000;
 
     @Override
     public Extension<RedriveRequest, RedriveResponse> extension() {
@@ -132,7 +135,8 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         return Collections.frequency(response.outcomes(), Outcome.RETURNED);
     }
 
-    /// Does not wait: a leader that misses this finds the letters at its next poll.
+    /// Waits for the leaders, so that no record that is produced after the response overtakes the letters. One that
+    /// misses this finds them at its next poll.
     private void wake(List<Candidate> candidates, ClusterImage image) {
         Map<Integer, List<QueueId>> byLeader = new TreeMap<>();
         for (QueueId queue :
@@ -142,9 +146,13 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
                     .ifPresent(partition -> byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
                             .add(queue));
         }
-        byLeader.forEach((leader, queues) -> {
-            var _ = ledger.sendTo(leader, new LedgerRequest.Wake(queues));
-        });
+        CompletableFuture.allOf(byLeader.entrySet().stream()
+                        .map(led -> ledger.sendTo(led.getKey(), new LedgerRequest.Wake(led.getValue()))
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture[]::new))
+                .orTimeout(WAKE_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> null)
+                .join();
     }
 
     private static <T> T await(CompletionStage<T> step) {

@@ -2,6 +2,7 @@ package io.chronik.queues.redrive;
 
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.scan.DueTime;
 import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
 import io.chronik.queues.redrive.RedrivenRecord.Phase;
@@ -22,6 +23,9 @@ final class RedriveWindow {
     /// Most operations look at every record.
     private static final int MAX_RECORDS = 1_000;
 
+    /// Due times are in wall-clock time, which can jump. So a delayed record is read again after this long.
+    private static final long MAX_DELAY_MS = 60_000;
+
     private final NavigableMap<LetterId, RedrivenRecord> records = new TreeMap<>();
     private final LongPredicate isKeyInFlight;
     private QueueSettings settings;
@@ -34,8 +38,13 @@ final class RedriveWindow {
 
     /// Without a dead-letter topic, failed records are delivered again.
     void configure(QueueSettings changed) {
+        boolean delayChanged = !changed.delay().equals(settings.delay());
         settings = changed;
         for (RedrivenRecord record : records.values()) {
+            if (delayChanged && record.phase == Phase.WAITING && record.deliveryCount == 0) {
+                record.content = null;
+                record.untilMs = Long.MIN_VALUE;
+            }
             boolean hasFailed = record.phase == Phase.FAILED || record.phase == Phase.COPYING;
             if (hasFailed && !changed.deadLetters()) record.phase = Phase.WAITING;
         }
@@ -66,6 +75,11 @@ final class RedriveWindow {
         Set<Long> hashes = new HashSet<>();
         for (RedrivenRecord record : records.values()) if (record.hasKey()) hashes.add(record.keyHash);
         return hashes;
+    }
+
+    boolean hasUnreadKeys() {
+        return !records.isEmpty()
+                && records.values().stream().anyMatch(record -> record.phase == Phase.WAITING && !record.wasRead);
     }
 
     boolean isAtRest() {
@@ -140,9 +154,15 @@ final class RedriveWindow {
         record.offset = offset;
     }
 
-    void onContentRead(RedrivenRecord record, SimpleRecord content) {
+    void onContentRead(RedrivenRecord record, SimpleRecord content, long nowMs, long wallClockMs) {
         record.keyHash = RecordScan.hash(content.key());
-        if (record.phase == Phase.WAITING) record.content = content;
+        record.wasRead = true;
+        if (record.phase != Phase.WAITING) return;
+        long dueMs = settings.delay().enabled()
+                ? DueTime.of(content.headers(), settings.delay().header())
+                : DueTime.NONE;
+        if (dueMs <= wallClockMs) record.content = content;
+        else record.untilMs = Math.max(record.untilMs, nowMs + Math.min(dueMs - wallClockMs, MAX_DELAY_MS));
     }
 
     /// The record's content no longer exists.

@@ -35,6 +35,10 @@ public interface Redriven {
     /// records of these keys must wait.
     Set<Long> keyHashes();
 
+    /// With order per key, whether [#keyHashes] may be incomplete. All of the share partition's own records must wait
+    /// then, or one could overtake a redriven record of its key.
+    boolean hasUnknownKeys();
+
     /// False if no record is being redriven. [#acknowledge] can be skipped then.
     boolean isActive();
 

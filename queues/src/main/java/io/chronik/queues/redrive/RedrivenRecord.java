@@ -32,7 +32,7 @@ final class RedrivenRecord {
 
     String memberId = "";
 
-    /// When the back-off or the acquisition lock ends.
+    /// When the back-off, the delay or the acquisition lock ends.
     long untilMs = Long.MIN_VALUE;
 
     /// The original's offset, once the dead letter has been read.
@@ -43,6 +43,9 @@ final class RedrivenRecord {
 
     /// Unknown until the content has been read.
     long keyHash = RecordScan.NO_KEY;
+
+    /// Whether the content has been read, or has turned out to be unreadable.
+    boolean wasRead;
 
     /// Present only between a read and the next delivery.
     @Nullable

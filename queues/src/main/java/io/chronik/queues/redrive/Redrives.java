@@ -14,7 +14,7 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
@@ -85,18 +85,15 @@ public final class Redrives implements Redriven.Factory {
     }
 
     /// For each dead-letter partition, the first offset that was redriven and is not finished, or `Long.MAX_VALUE`.
-    /// If the ledger does not respond, any may be. Blocks.
-    public ToLongFunction<TopicIdPartition> firstUnfinished() {
-        Map<LetterId, Long> offsets = new HashMap<>();
-        try {
-            var response = (LedgerResponse.Unfinished) topic.send(new LedgerRequest.FindUnfinished())
-                    .toCompletableFuture()
-                    .join();
-            for (LetterId letter : response.letters()) offsets.put(letter.at(0), letter.offset());
-        } catch (CompletionException unavailable) {
-            return _ -> 0;
-        }
-        return id -> offsets.getOrDefault(new LetterId(id.topicId(), id.partition(), 0), Long.MAX_VALUE);
+    public CompletableFuture<ToLongFunction<TopicIdPartition>> firstUnfinished() {
+        return topic.send(new LedgerRequest.FindUnfinished())
+                .toCompletableFuture()
+                .thenApply(response -> {
+                    Map<LetterId, Long> offsets = new HashMap<>();
+                    for (LetterId letter : ((LedgerResponse.Unfinished) response).letters())
+                        offsets.put(letter.at(0), letter.offset());
+                    return id -> offsets.getOrDefault(new LetterId(id.topicId(), id.partition(), 0), Long.MAX_VALUE);
+                });
     }
 
     /// Handles a request of another node. Blocks.

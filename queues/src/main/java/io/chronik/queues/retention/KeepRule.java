@@ -2,62 +2,65 @@ package io.chronik.queues.retention;
 
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.queues.partition.scan.DueTime;
-import java.nio.ByteBuffer;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
 import java.util.List;
-import org.apache.kafka.common.header.Header;
+import java.util.Optional;
 import org.apache.kafka.common.record.internal.Record;
 
-/// Picks records of a partition that must not be deleted yet. Pure.
+/// Finds the holds that only the records themselves show. Pure.
 sealed interface KeepRule {
-    /// No record before this offset is kept.
+    /// No record before this offset is held.
     long fromOffset();
 
-    boolean keeps(Record record);
+    Optional<Hold> holdOf(Record record);
 
-    /// A share group with delays, as a reader of one partition.
+    /// Holds a delayed job that its group has not finished, also if the group has not read it yet.
     ///
-    /// @param startOffset the group has finished all records before it
-    record Reader(String header, long startOffset) {}
-
-    /// Keeps a delayed record that a group has not finished, if it is due after `dueAfterMs`.
-    ///
-    /// A due time is not compared with the topic's retention: that may have been lowered since the group accepted
-    /// it.
-    record Delayed(List<Reader> readers, long dueAfterMs) implements KeepRule {
+    /// @param header of the due time; empty if the group has no delays now
+    record Delayed(StoredJobs jobs, String header) implements KeepRule {
         @Override
         public long fromOffset() {
-            return readers.stream().mapToLong(Reader::startOffset).min().orElse(Long.MAX_VALUE);
+            return header.isEmpty() && jobs.state().extension().schedules().isEmpty()
+                    ? Long.MAX_VALUE
+                    : jobs.state().startOffset();
         }
 
         @Override
-        public boolean keeps(Record record) {
-            for (Reader reader : readers) {
-                if (record.offset() < reader.startOffset()) continue;
-                long dueMs = DueTime.limit(dueTime(record, reader.header()), record.timestamp(), -1);
-                if (dueMs >= 0 && dueMs > record.timestamp() && dueMs > dueAfterMs) return true;
-            }
-            return false;
-        }
-
-        /// The last header of that name applies.
-        private static long dueTime(Record record, String name) {
-            byte[] value = null;
-            for (Header header : record.headers()) if (header.key().equals(name)) value = header.value();
-            return DueTime.parse(value == null ? null : ByteBuffer.wrap(value));
+        public Optional<Hold> holdOf(Record record) {
+            long dueMs = jobs.dueMs(record, header);
+            return dueMs >= 0 && dueMs > record.timestamp()
+                    ? Optional.of(Hold.from(HoldKind.DELAYED_JOBS, jobs.group(), record.offset())
+                            .until(dueMs + StoredJobs.GRACE_MS))
+                    : Optional.empty();
         }
     }
 
-    /// Keeps a dead letter that was written between `failedAfterMs` and `latestMs`. Its timestamp is the
-    /// original's, and may be older than the topic's retention from the start.
-    ///
-    /// @param latestMs a later time is made up, and would keep the log for ever
-    record RecentLetters(long fromOffset, long failedAfterMs, long latestMs) implements KeepRule {
+    /// Holds a dead letter for `retentionMs` from its failure. Its timestamp is the original's, and may be older
+    /// than that from the start. A failure far in the future is made up, and would keep the log for ever.
+    record RecentLetters(long fromOffset, long retentionMs, long nowMs) implements KeepRule {
         @Override
-        public boolean keeps(Record record) {
-            return record.offset() >= fromOffset
-                    && DeadLetter.of(record)
-                            .filter(letter -> letter.failedMs() > failedAfterMs && letter.failedMs() <= latestMs)
-                            .isPresent();
+        public Optional<Hold> holdOf(Record record) {
+            return DeadLetter.of(record)
+                    .filter(letter ->
+                            letter.failedMs() > nowMs - retentionMs && letter.failedMs() <= nowMs + StoredJobs.GRACE_MS)
+                    .map(letter -> Hold.from(HoldKind.DEAD_LETTERS, letter.group(), record.offset())
+                            .until(letter.failedMs() + retentionMs));
+        }
+    }
+
+    /// Holds a dead letter that may have been redriven, and that its group would not deliver yet.
+    record DelayedLetters(long fromOffset, List<QueueUses.Group> delayGroups, long nowMs) implements KeepRule {
+        @Override
+        public Optional<Hold> holdOf(Record record) {
+            String groupId = DeadLetter.of(record).map(DeadLetter::group).orElse("");
+            return delayGroups.stream()
+                    .filter(group -> group.id().equals(groupId))
+                    .map(group -> DueTime.of(record.headers(), group.dueHeader()))
+                    .filter(dueMs -> dueMs >= 0 && dueMs + StoredJobs.GRACE_MS >= nowMs)
+                    .findFirst()
+                    .map(dueMs -> Hold.from(HoldKind.REDRIVEN_JOBS, groupId, record.offset())
+                            .until(dueMs + StoredJobs.GRACE_MS));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.chronik.queues.retention;
 
-import io.chronik.server.partitions.RemovalGuard.Cause;
+import io.chronik.server.holds.HoldSource.Cause;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -10,8 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts, logs and reports the delayed records that were removed before they were due, and the partitions that
-/// exceed their size limit because records are kept. Thread-safe.
+/// Counts, logs and reports the delayed records that were removed before they were due. Thread-safe.
 public final class RetentionReport {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionReport.class);
     private static final long FINDING_MS = 24 * 3_600_000L;
@@ -20,7 +19,6 @@ public final class RetentionReport {
 
     private final LongSupplier nowMs;
     private final Map<Cause, Removed> removed = new EnumMap<>(Cause.class);
-    private List<TopicPartition> oversized = List.of();
 
     RetentionReport(LongSupplier nowMs) {
         this.nowMs = nowMs;
@@ -37,10 +35,6 @@ public final class RetentionReport {
                 .log("delayed records were removed before they were due");
     }
 
-    synchronized void onChecked(List<TopicPartition> aboveRetentionBytes) {
-        oversized = List.copyOf(aboveRetentionBytes);
-    }
-
     public synchronized long removedCount(Cause cause) {
         Removed total = removed.get(cause);
         return total == null ? 0 : total.count();
@@ -55,11 +49,6 @@ public final class RetentionReport {
                     + " since this node started, most recently in " + total.latest() + "): produce them again"
                     + (cause == Cause.COMPACTION ? ", and set the topic's cleanup.policy to delete" : " if needed"));
         });
-        if (!oversized.isEmpty()) {
-            findings.add(oversized.getFirst() + (oversized.size() > 1 ? " and other partitions are" : " is")
-                    + " above retention.bytes, because a share group still needs delayed or failed records: watch"
-                    + " the disk, or delete the records with kafka-delete-records");
-        }
         return findings;
     }
 

@@ -1,7 +1,5 @@
-/// Keeps the records that queues still need beyond their topic's retention: delayed records, recent dead letters,
-/// and failed records that wait for their copy (ADR 0096).
-///
-/// Start reading at [QueueRetention]. [KeepRule] decides about a record.
+/// The holds of queues (ADR 0096): which jobs and dead letters retention and compaction must leave. Start at
+/// [io.chronik.queues.retention.QueueHolds].
 @NullMarked
 package io.chronik.queues.retention;
 

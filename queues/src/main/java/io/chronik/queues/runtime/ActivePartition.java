@@ -74,6 +74,11 @@ final class ActivePartition {
 
     /// Brings the state machine up to date with the log, the settings and the time. Every event begins with this.
     void catchUp(PartitionView current) {
+        if (current.log().cleanEndOffset() > view.log().cleanEndOffset()
+                && config.settings().keyOrder()) {
+            feed.clear();
+            partition.onCompacted(current.log().cleanEndOffset());
+        }
         view = current;
         nowMs = leadership.wallClockMs();
         QueueConfig latest = leadership.config().get();
@@ -103,7 +108,7 @@ final class ActivePartition {
     }
 
     private boolean canAcquire() {
-        return partition.canAcquire(config.endOffset(view), nowMs);
+        return !redriven.hasUnknownKeys() && partition.canAcquire(config.endOffset(view), nowMs);
     }
 
     int availableBytes(Claim claim, int minBytes) {

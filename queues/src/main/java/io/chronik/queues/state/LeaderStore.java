@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.server.share.SharePartitionKey;
 
@@ -16,6 +17,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// and numbers its calls for the [CallOrder].
 final class LeaderStore implements StateStore {
     private static final long PATIENCE_MS = 8_000;
+    private static final long PEEK_PATIENCE_MS = 2_000;
 
     private final StateClient client;
     private final ResetNotices notices;
@@ -39,6 +41,27 @@ final class LeaderStore implements StateStore {
                                         .setLeaderEpoch(leaderEpoch),
                                 new CallOrder.Stamp(epoch, number)))
                 .thenApply(LeaderStore::readOf);
+    }
+
+    @Override
+    public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
+        return client.call(
+                        SummaryApi.API,
+                        key,
+                        PEEK_PATIENCE_MS,
+                        _ -> StateTags.withPeekEnd(
+                                new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition()),
+                                endOffset))
+                .thenApply(summary -> {
+                    var whole = StateTags.stateOf(summary);
+                    if (whole.isPresent())
+                        return new Peek.Found(readOf(whole.get()).state());
+                    if (summary.startOffset() >= endOffset)
+                        return new Peek.Found(StoredState.startingAt(summary.startOffset()));
+                    return summary.stateEpoch() == 0 && summary.startOffset() < 0
+                            ? new Peek.Absent()
+                            : new Peek.StartOnly(summary.startOffset());
+                });
     }
 
     private static Read readOf(ReadShareGroupStateResponseData.PartitionResult result) {

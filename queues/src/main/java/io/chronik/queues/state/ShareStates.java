@@ -68,6 +68,11 @@ public final class ShareStates implements StateStore {
     }
 
     @Override
+    public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
+        return service.get().store().peek(key, endOffset);
+    }
+
+    @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
         service.get().store().onReset(listener);
     }

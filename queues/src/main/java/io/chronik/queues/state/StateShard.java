@@ -157,9 +157,25 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
 
     CoordinatorResult<ReadShareGroupStateSummaryResponseData.PartitionResult, CoordinatorRecord> summary(
             SharePartitionKey key, ReadShareGroupStateSummaryRequestData.PartitionData request) {
-        return resultOf(
+        var summary = resultOf(
                 SummaryApi.API,
                 states.library().readStateSummary(SummaryApi.API.data(StateApi.Request.of(key, request))));
+        ShareGroupOffset state = states.stateOf(key);
+        if (state != null && state.startOffset() < StateTags.peekEndOf(request).orElse(Long.MIN_VALUE))
+            StateTags.addState(summary.response(), StateTags.withExtension(rangesOf(state), states.extensionOf(key)));
+        return summary;
+    }
+
+    private static ReadShareGroupStateResponseData.PartitionResult rangesOf(ShareGroupOffset state) {
+        return new ReadShareGroupStateResponseData.PartitionResult()
+                .setStartOffset(state.startOffset())
+                .setStateBatches(state.stateBatches().stream()
+                        .map(range -> new ReadShareGroupStateResponseData.StateBatch()
+                                .setFirstOffset(range.firstOffset())
+                                .setLastOffset(range.lastOffset())
+                                .setDeliveryState(range.deliveryState())
+                                .setDeliveryCount(range.deliveryCount()))
+                        .toList());
     }
 
     /// Removes the share partitions of topics that are gone for good.

@@ -29,6 +29,20 @@ public interface StateStore {
     /// Returns the committed state, and fences the leaders before `leaderEpoch`.
     CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch);
 
+    /// The committed state, for any replica. It fences nobody.
+    ///
+    /// @param endOffset a state that starts at or after it comes with only its start offset
+    CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset);
+
+    sealed interface Peek {
+        record Absent() implements Peek {}
+
+        record Found(StoredState state) implements Peek {}
+
+        /// The coordinator runs an earlier release, which tells no more.
+        record StartOnly(long startOffset) implements Peek {}
+    }
+
     /// Completes when `write` is committed, whole. The epochs are those of the last [#read].
     CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write);
 

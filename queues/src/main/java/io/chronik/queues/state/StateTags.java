@@ -4,7 +4,10 @@ import io.chronik.queues.partition.stored.StateExtension;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// What Chronik adds to the share coordinator's messages and records. All are tagged fields, which Kafka's code
@@ -19,6 +22,10 @@ final class StateTags {
 
     /// The state epoch that an initialization is meant to replace, as an int32; 0 for no state.
     private static final int REPLACED_EPOCH = 30_076;
+
+    /// In a summary's request, an offset as an int64. If the state starts below it, the result has this field too,
+    /// with all that a read would return, in version 0.
+    private static final int PEEK = 30_160;
 
     private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;
 
@@ -68,6 +75,34 @@ final class StateTags {
             throw new InvalidRequestException(
                     "The extension of a share partition's state is unreadable: " + e.getMessage(), e);
         }
+    }
+
+    static <M extends Message> M withPeekEnd(M request, long endOffset) {
+        request.unknownTaggedFields()
+                .add(new RawTaggedField(
+                        PEEK, ByteBuffer.allocate(Long.BYTES).putLong(endOffset).array()));
+        return request;
+    }
+
+    static Optional<Long> peekEndOf(Message request) {
+        return field(request, PEEK)
+                .filter(bytes -> bytes.length == Long.BYTES)
+                .map(bytes -> ByteBuffer.wrap(bytes).getLong());
+    }
+
+    static void addState(Message summary, ReadShareGroupStateResponseData.PartitionResult state) {
+        summary.unknownTaggedFields()
+                .add(new RawTaggedField(
+                        PEEK,
+                        MessageUtil.toByteBufferAccessor(state, (short) 0)
+                                .buffer()
+                                .array()));
+    }
+
+    static Optional<ReadShareGroupStateResponseData.PartitionResult> stateOf(Message summary) {
+        return field(summary, PEEK)
+                .map(bytes -> new ReadShareGroupStateResponseData.PartitionResult(
+                        new ByteBufferAccessor(ByteBuffer.wrap(bytes)), (short) 0));
     }
 
     private static Optional<byte[]> field(Message message, int tag) {

@@ -4,10 +4,8 @@ import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.queues.partition.scan.DueTime;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -57,13 +55,7 @@ final class DueSince {
     }
 
     private static OptionalLong dueSinceMs(Record record, Optional<String> dueHeader) {
-        long dueMs = DueTime.NONE;
-        if (dueHeader.isPresent()) {
-            for (Header header : record.headers()) {
-                if (header.key().equals(dueHeader.get()))
-                    dueMs = DueTime.parse(header.value() == null ? null : ByteBuffer.wrap(header.value()));
-            }
-        }
+        long dueMs = dueHeader.map(name -> DueTime.of(record.headers(), name)).orElse(DueTime.NONE);
         long sinceMs = Math.max(record.timestamp(), dueMs);
         return sinceMs < 0 ? OptionalLong.empty() : OptionalLong.of(sinceMs);
     }

@@ -53,9 +53,12 @@ final class StatusView {
             notes.add("redriven records, which count as waiting until they are finished: " + status.redriven());
         long invalid = totals.malformedDueTimes() + totals.tooDistantDueTimes();
         if (invalid > 0) {
-            notes.add("records with a due time that is malformed or beyond the topic's retention: " + invalid
+            notes.add("records with a due time that is malformed, in seconds instead of milliseconds, or beyond"
+                    + " the topic's retention: " + invalid
                     + ", the last at offset " + totals.lastInvalidDueOffset() + "; such a record "
-                    + (status.config().settings().deadLetters() ? "becomes a dead letter" : "is delivered at once"));
+                    + (status.config().settings().deadLetters()
+                            ? "becomes a dead letter"
+                            : "is delivered at once, unless it can be read as seconds"));
         }
         if (totals.removedByRetention() > 0)
             notes.add("records that were deleted before the group had finished them: " + totals.removedByRetention());

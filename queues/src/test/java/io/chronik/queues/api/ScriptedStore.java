@@ -77,6 +77,11 @@ final class ScriptedStore implements StateStore {
     }
 
     @Override
+    public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
+        throw new AssertionError("only retention peeks");
+    }
+
+    @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
         resetListener = listener;
     }

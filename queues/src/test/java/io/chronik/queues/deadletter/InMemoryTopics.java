@@ -110,7 +110,7 @@ public final class InMemoryTopics implements TopicClient {
     }
 
     @Override
-    public CompletionStage<?> createDeadLetterTopic(String name) {
+    public CompletionStage<?> createDeadLetterTopic(String name, Map<String, String> configs) {
         created.add(name);
         return CompletableFuture.completedFuture(name);
     }

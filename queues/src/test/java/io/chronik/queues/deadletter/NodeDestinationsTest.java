@@ -105,7 +105,7 @@ class NodeDestinationsTest {
         set(ClusterImage.ALL_NODES, "errors.deadletterqueue.topic.name.prefix", "");
         set(ClusterImage.ALL_NODES, "errors.deadletterqueue.auto.create.topics.enable", "true");
 
-        assertThat(destination()).isEqualTo(new Destination.ToCreate("failures"));
+        assertThat(destination()).isEqualTo(new Destination.ToCreate("failures", Map.of()));
     }
 
     @ParameterizedTest

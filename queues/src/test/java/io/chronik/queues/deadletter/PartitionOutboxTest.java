@@ -12,6 +12,7 @@ import io.chronik.queues.partition.DeadLetterRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PartitionOutboxTest {
     private static final TopicIdPartition JOBS = new TopicIdPartition(new Uuid(1, 1), 3, "jobs");
@@ -62,6 +64,17 @@ class PartitionOutboxTest {
         assertThat(DeadLetter.originalHeaders(letter)).containsExactly(own);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void aRecordThatFitsOnlyWhenCompressedIsCompressedAgain(String codec) {
+        topics.append(JOBS, Compression.of(codec).build(), new SimpleRecord(new byte[500_000]), job(1));
+
+        reject(0, 1);
+
+        assertThat(archived).containsExactly(0L, 1L);
+        assertThat(topics.records(DEAD).getFirst().valueSize()).isEqualTo(500_000);
+    }
+
     @Test
     void aRecordIsArchivedOnlyOnceItsCopyIsConfirmed() {
         produce(3);
@@ -71,10 +84,8 @@ class PartitionOutboxTest {
         lanes.advance(60_000);
 
         assertThat(archived).isEmpty();
-        assertThat(node.report().neededOffsets()).containsEntry(JOBS, 0L);
         topics.confirmWrites();
         assertThat(archived).containsExactly(0L, 1L, 2L);
-        assertThat(node.report().neededOffsets()).isEmpty();
     }
 
     @Test
@@ -189,7 +200,7 @@ class PartitionOutboxTest {
     void aMissingTopicIsCreatedIfThatIsAllowed() {
         produce(1);
         Destination ready = destination;
-        destination = new Destination.ToCreate("dlq.jobs");
+        destination = new Destination.ToCreate("dlq.jobs", Map.of());
         reject(0, 0);
 
         destination = ready;

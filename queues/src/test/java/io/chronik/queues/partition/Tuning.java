@@ -16,13 +16,18 @@ final class Tuning {
     boolean deadLetters;
     Backoff backoff = Backoff.OFF;
     boolean delay;
+
+    /// Delays with the limit and the notations that an upgraded node chooses.
+    boolean asOnNodes;
+
     String header = MemoryLog.DUE_HEADER;
     long retentionMs = RETENTION_MS;
     boolean keyOrder;
     Limits limits = Limits.DEFAULTS;
 
     QueueSettings settings() {
-        Delay delays = new Delay(delay, header, retentionMs);
+        Delay delays =
+                asOnNodes ? Delay.of(header, retentionMs, deadLetters, true) : new Delay(delay, header, retentionMs);
         return new QueueSettings(
                 LOCK_MS,
                 deliveryCountLimit,

@@ -34,6 +34,11 @@ public final class NothingRedriven implements Redriven {
     }
 
     @Override
+    public boolean hasUnknownKeys() {
+        return false;
+    }
+
+    @Override
     public boolean isActive() {
         return false;
     }

@@ -17,6 +17,7 @@ import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.redrive.RedriveFixture.Fault;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,9 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +63,53 @@ class RedriveTest {
                     .isEqualTo(List.of(4L, 104L, "0", "job 4"));
             assertThat(record.headers()).extracting(Header::key).containsExactly("third");
         });
+    }
+
+    @Test
+    void ownRecordsWaitUntilTheKeysOfAllRedrivenOnesAreKnown() {
+        // Given more dead letters than fit into the window, and a ledger that is slow to tell
+        failed(3);
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(2, QueueSettings.Backoff.OFF, true));
+        assertThat(queue.hasUnknownKeys()).isFalse();
+        fixture.faults = () -> RedriveFixture.Fault.LOSE_REQUEST;
+
+        // When
+        redrive();
+
+        // Then
+        assertThat(queue.hasUnknownKeys()).as("none is taken").isTrue();
+        fixture.faults = () -> RedriveFixture.Fault.NONE;
+        fixture.lanes.advance(100);
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(2);
+        assertThat(queue.hasUnknownKeys()).as("one is not taken").isTrue();
+        fixture.acknowledge(queue, "m", 0, Acknowledgement.ACCEPT);
+        assertThat(queue.hasUnknownKeys()).as("one is not read").isTrue();
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
+        assertThat(queue.hasUnknownKeys()).isFalse();
+    }
+
+    @Test
+    void aRedrivenRecordWaitsForItsDueTime() {
+        Header[] due = {
+            new RecordHeader(
+                    "due", Long.toString(fixture.lanes.nowMs() + 100_000).getBytes(StandardCharsets.UTF_8))
+        };
+        fixture.topics.append(JOBS, Compression.NONE, new SimpleRecord(1, new byte[1], new byte[1], due));
+        fixture.fail(GROUP, 0, 0);
+        var delay = QueueSettings.Delay.of("due", 10, true, true);
+        RedriveQueue queue = fixture.lead(
+                GROUP,
+                0,
+                new QueueSettings(
+                        1_000, 3, 100, PLAIN.window(), true, true, PLAIN.backoff(), delay, false, PLAIN.limits()));
+
+        redrive();
+
+        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
+        fixture.lanes.advance(99_999);
+        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
+        fixture.lanes.advance(1);
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
     }
 
     @Test

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.redrive.DeadLetter;
-import io.chronik.queues.retention.KeepRule.Reader;
+import io.chronik.queues.partition.scan.DueForms;
+import io.chronik.queues.partition.stored.DelayRule;
+import io.chronik.queues.partition.stored.ListedRange;
+import io.chronik.queues.partition.stored.StateExtension;
+import io.chronik.queues.partition.stored.StoredRange;
+import io.chronik.queues.partition.stored.StoredSchedule;
+import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.replication.holds.Hold;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -22,47 +26,83 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeepRuleTest {
+    private static final long GRACE_MS = StoredJobs.GRACE_MS;
+
+    /// Offsets 10 to 29 have been read. Those from 20 on that are due after 5,000 wait under the header `former`.
+    private static final StoredJobs JOBS = new StoredJobs(
+            "g",
+            new StoredState(
+                    10,
+                    List.of(StoredRange.finished(10, 29)),
+                    new StateExtension(
+                            1,
+                            0,
+                            List.of(new StoredSchedule(
+                                    new DelayRule("former", -1, DueForms.STRICT, true),
+                                    false,
+                                    5_000,
+                                    Long.MAX_VALUE,
+                                    List.of(new StoredSchedule.Region(20, 29, 1, 5_001)))),
+                            List.of(),
+                            List.of(),
+                            List.of())));
+
     @ParameterizedTest
     @CsvSource({
-        "10, due, 5001, true",
-        "10, due, 5000, false",
+        "30, due, 5001, true",
         "9, due, 5001, false",
-        "20, later, 5001, true",
-        "19, later, 5001, false",
-        "20, other, 5001, false",
-        "10, due, tomorrow, false",
-        "10, due, 99999999999999999, false"
+        "15, due, 5001, false",
+        "20, former, 5001, true",
+        "20, former, 5000, false",
+        "30, former, 5001, false",
+        "30, due, tomorrow, false",
+        "30, due, 99999999999999999, false"
     })
-    void aDelayedRecordIsKeptWhileOneOfItsGroupsNeedsIt(long offset, String header, String due, boolean isKept) {
-        KeepRule rule = new KeepRule.Delayed(List.of(new Reader("due", 10), new Reader("later", 20)), 5_000);
+    void aDelayedJobIsHeldUntilItsGroupHasFinishedIt(long offset, String header, String due, boolean isHeld) {
+        var hold =
+                new KeepRule.Delayed(JOBS, "due").holdOf(record(offset, new RecordHeader(header, due.getBytes(UTF_8))));
 
-        assertThat(rule.keeps(record(offset, new RecordHeader(header, due.getBytes(UTF_8)))))
-                .isEqualTo(isKept);
+        assertThat(hold.map(Hold::untilMs))
+                .isEqualTo(Optional.of(5_001 + GRACE_MS).filter(_ -> isHeld));
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 5001, true", "10, 5000, false", "9, 5001, false", "10, 9001, false"})
-    void aDeadLetterIsKeptByTheTimeOfItsFailure(long offset, long failedMs, boolean isKept) {
-        DeadLetter letter = new DeadLetter(new TopicPartition("jobs", 0), 0, "g", 1, "", failedMs, 1_000, true, 0);
-
-        assertThat(new KeepRule.RecentLetters(10, 5_000, 9_000)
-                        .keeps(record(offset, letter.headersAfter(Record.EMPTY_HEADERS))))
-                .isEqualTo(isKept);
+    @CsvSource({"5001, true", "5000, false", "99999999, false"})
+    void aDeadLetterIsHeldByTheTimeOfItsFailure(long failedMs, boolean isHeld) {
+        assertThat(new KeepRule.RecentLetters(0, 4_000, 9_000)
+                        .holdOf(letter(failedMs))
+                        .isPresent())
+                .isEqualTo(isHeld);
     }
 
     @Test
-    void aGroupWhoseCoordinatorIsSilentCountsAsAReaderOfEveryTopic() {
-        Uuid jobs = new Uuid(1, 1);
-        DelayReaders readers = new DelayReaders(List.of(
-                new DelayReaders.Group("known", Optional.of(Map.of(jobs, Map.of(0, 7L)))),
-                new DelayReaders.Group("silent", Optional.empty())));
+    void aRedrivenJobIsHeldUntilItIsDue() {
+        var rule = new KeepRule.DelayedLetters(0, List.of(new QueueUses.Group("g", "due", "dlq.jobs", true)), 9_000);
 
-        assertThat(readers.of(new TopicIdPartition(jobs, 0, "jobs")))
-                .containsExactly(new Reader("known", 7), new Reader("silent", 0));
-        assertThat(readers.of(new TopicIdPartition(jobs, 1, "jobs")))
-                .containsExactly(new Reader("known", 0), new Reader("silent", 0));
-        assertThat(readers.of(new TopicIdPartition(new Uuid(2, 2), 0, "mail")))
-                .containsExactly(new Reader("silent", 0));
+        assertThat(rule.holdOf(letter(1, new RecordHeader("due", "900000000".getBytes(UTF_8))))
+                        .map(Hold::untilMs))
+                .contains(900_000_000 + GRACE_MS);
+    }
+
+    @Test
+    void neitherADeletedNorAnOverdueJobHidesALaterOne() {
+        List<ListedRange> listed = List.of(
+                new ListedRange(1, 1, 1, GRACE_MS, false),
+                new ListedRange(5, 5, 1, 1, false),
+                new ListedRange(7, 7, 1, GRACE_MS, false),
+                new ListedRange(9, 9, 1, GRACE_MS, false));
+        var state = new StoredState(1, List.of(), new StateExtension(1, 0, List.of(), List.of(), listed, List.of()));
+
+        assertThat(new StoredJobs("g", state).holds(2, 2 * GRACE_MS))
+                .extracting(Hold::fromOffset)
+                .containsExactly(5L, 7L);
+    }
+
+    private static Record letter(long failedMs, Header... headers) {
+        return record(
+                0,
+                new DeadLetter(new TopicPartition("jobs", 0), 0, "g", 1, "", failedMs, 1_000, true, 0)
+                        .headersAfter(headers));
     }
 
     private static Record record(long offset, Header... headers) {

@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.TimestampType;
 /// The effective configs of one topic as typed values. A topic that does not exist gets the defaults of a new one.
 public final class TopicSettings {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
+    private static final int DEAD_LETTER_HEADER_BYTES = 4_096;
 
     private final EffectiveConfig effective;
     private final String topic;
@@ -66,7 +67,7 @@ public final class TopicSettings {
                         Double.parseDouble(text("min.cleanable.dirty.ratio")),
                         longNumber("delete.retention.ms")),
                 new MessageSettings(
-                        number("max.message.bytes"),
+                        maxBatchBytes(),
                         number("max.decompressed.message.bytes"),
                         TimestampType.forName(text("message.timestamp.type")),
                         longNumber("message.timestamp.before.max.ms"),
@@ -78,6 +79,20 @@ public final class TopicSettings {
                         number("compression.zstd.level")),
                 text("chronik.durability").equals("page-cache") ? Durability.PAGE_CACHE : Durability.FSYNC,
                 policy.contains("compact") ? TieringSettings.OFF : tiering(retention));
+    }
+
+    /// The batches of a dead-letter topic may exceed its `max.message.bytes`, by the headers that a dead letter adds,
+    /// and by what is lost when a record is compressed again.
+    public static int withRoomForDeadLetter(int maxMessageBytes) {
+        return Math.clamp(
+                (long) maxMessageBytes + maxMessageBytes / 16 + DEAD_LETTER_HEADER_BYTES, 0, Integer.MAX_VALUE);
+    }
+
+    private int maxBatchBytes() {
+        int maxBytes = number("max.message.bytes");
+        return Boolean.parseBoolean(text("errors.deadletterqueue.group.enable"))
+                ? withRoomForDeadLetter(maxBytes)
+                : maxBytes;
     }
 
     private TieringSettings tiering(RetentionSettings total) {

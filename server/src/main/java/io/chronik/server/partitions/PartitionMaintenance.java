@@ -3,12 +3,25 @@ package io.chronik.server.partitions;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.server.holds.HoldSource;
+import io.chronik.server.holds.Holds;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
@@ -20,15 +33,24 @@ public final class PartitionMaintenance {
 
     /// Longer than the Java client and librdkafka retry a batch by default.
     private static final long IDLE_PRODUCER_MS = 300_000;
+    private static final long HOLDS_PATIENCE_MS = 1_000;
     private static final double NEARLY_FULL = 0.75;
+    private static final String RETENTION_FAILED = "retention failed; it is retried at the next check";
 
     private final LogStore store;
     private final Collection<Partition> partitions;
     private final MemoryPool producers;
-    private volatile RemovalGuard guard = RemovalGuard.NONE;
+    private final Holds holds;
+
+    /// The replicas whose retention waits for their holds.
+    private final Set<Partition> expiring = ConcurrentHashMap.newKeySet();
+
+    /// The same for compaction.
+    private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
     /// `partitions` is a live view of the open replicas.
-    PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers) {
+    PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers, Holds holds) {
+        this.holds = holds;
         this.producers = producers;
         this.store = store;
         this.partitions = partitions;
@@ -69,20 +91,42 @@ public final class PartitionMaintenance {
         store.forgetHighWatermark(id);
     }
 
-    /// Only one feature can guard removals. Call it in the install phase.
-    public void guardWith(RemovalGuard added) {
-        if (!guard.equals(RemovalGuard.NONE)) throw new IllegalArgumentException("removals are guarded twice");
-        guard = added;
-    }
-
-    public RemovalGuard guard() {
-        return guard;
-    }
-
-    /// Applies retention to every partition.
+    /// Applies retention to every partition, as far as its holds allow. Does not block.
     public void deleteOldSegments() {
-        if (guard.appliesRetention(partitions)) return;
-        for (Partition partition : partitions) deleteOldSegments(partition, Long.MAX_VALUE);
+        for (Partition partition : partitions) onLane(partition, RETENTION_FAILED, () -> expire(partition));
+    }
+
+    /// Holds are asked only about records that would leave the partition. A follower leaves that to its leader,
+    /// whose start offset it does not pass.
+    private void expire(Partition partition) {
+        PartitionView view = partition.view();
+        boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
+        if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
+            partition.deleteOldSegments();
+            return;
+        }
+        long freeOffset = Math.max(view.log().startOffset(), view.startOffset());
+        if (view.remote().isServed() && !needsLocalLog)
+            freeOffset = Math.max(freeOffset, view.remote().endOffset());
+        RetentionReach reach = partition.retentionReach();
+        if (reach.endOffset() <= freeOffset) holds.report().onUnheld(partition, Deleter.LOCAL_RETENTION);
+        else if (expiring.add(partition)) {
+            var wanted = new Deletion(
+                    Deleter.LOCAL_RETENTION,
+                    view.startOffset(),
+                    reach.endOffset(),
+                    reach.bySizeOffset(),
+                    reach.retentionMs());
+            CompletableFuture<Long> cleared =
+                    holds.clear(partition, wanted).whenComplete((_, _) -> expiring.remove(partition));
+            if (cleared.isDone()) freeOffset = Math.max(freeOffset, cleared.resultNow());
+            else {
+                var _ = cleared.thenAccept(offset -> onLane(partition, RETENTION_FAILED, () -> {
+                    if (partition.view().leaderEpoch() == view.leaderEpoch()) partition.deleteOldSegments(offset);
+                }));
+            }
+        }
+        partition.deleteOldSegments(freeOffset);
     }
 
     /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
@@ -97,26 +141,51 @@ public final class PartitionMaintenance {
 
     /// Applies retention to one partition, but keeps all records from `keptOffset` on.
     public static void deleteOldSegments(Partition partition, long keptOffset) {
-        onLane(
-                partition,
-                "retention failed; it is retried at the next check",
-                () -> partition.deleteOldSegments(keptOffset));
+        onLane(partition, RETENTION_FAILED, () -> partition.deleteOldSegments(keptOffset));
     }
 
     /// Compacts the partitions that are due, one after the other.
     public void compact() {
+        preparing.keySet().retainAll(partitions);
         for (Partition partition : partitions) {
-            CompletableFuture<Optional<Compaction>> prepared = new CompletableFuture<>();
-            onLane(partition, "could not start a compaction", () -> prepared.complete(partition.prepareCompaction()));
-            partition.lane().execute(() -> prepared.complete(Optional.empty())); // Only takes effect after a failure.
-            prepared.join().ifPresent(compaction -> compact(partition, compaction));
+            var prepared = preparing.computeIfAbsent(partition, this::prepareCompaction);
+            try {
+                Optional<Compaction> due =
+                        prepared.get(preparing.size() == 1 ? HOLDS_PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
+                if (preparing.remove(partition, prepared)) due.ifPresent(compaction -> compact(partition, compaction));
+            } catch (TimeoutException holdsAreSlow) {
+                // The next round takes it up.
+            } catch (ExecutionException e) {
+                preparing.remove(partition);
+                throw new CompletionException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
         }
+    }
+
+    /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
+    public CompletableFuture<Optional<Compaction>> prepareCompaction(Partition partition) {
+        return beforeCompaction(partition, partition::compactionEndOffset, 0L)
+                .thenCompose(endOffset -> holds.clear(
+                        partition,
+                        Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), endOffset)))
+                .thenCompose(keptOffset ->
+                        beforeCompaction(partition, () -> partition.prepareCompaction(keptOffset), Optional.empty()));
+    }
+
+    private static <T> CompletableFuture<T> beforeCompaction(Partition partition, Supplier<T> step, T afterFailure) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        onLane(partition, "could not start a compaction", () -> result.complete(step.get()));
+        partition.lane().execute(() -> result.complete(afterFailure));
+        return result;
     }
 
     private void compact(Partition partition, Compaction compaction) {
         compaction.run();
-        Runnable afterwards = guard.beforeRemoval(
-                        partition, partition.view().highWatermark(), RemovalGuard.Cause.COMPACTION)
+        Runnable afterwards = holds.beforeRemoval(
+                        partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
                 .join();
         onLane(partition, "compaction failed", () -> {
             partition.completeCompaction(compaction);

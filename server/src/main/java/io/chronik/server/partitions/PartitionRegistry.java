@@ -14,6 +14,7 @@ import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
+import io.chronik.server.holds.Holds;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.ImageListener;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final TopicSettingsSource settings;
     private final Map<TopicIdPartition, Partition> partitions = new ConcurrentHashMap<>();
     private final RoleAssigner roles = new RoleAssigner();
+    private final Holds holds;
     private final PartitionMaintenance maintenance;
     private final ReplicaOpener opener;
     /// Completes when every image received so far has been applied.
@@ -91,7 +93,8 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                 new OfflineReplicas(nodeId, store, wallClock, new RegistryAccess(), lanes.apply("offline replicas"));
         this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
         this.trashed = new TrashedReplicas(nodeId, store);
-        this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS));
+        this.holds = new Holds(wallClock, store::usage, workers);
+        this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS), holds);
     }
 
     /// The clock by which the replicas apply retention.
@@ -106,6 +109,24 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     public PartitionMaintenance maintenance() {
         return maintenance;
+    }
+
+    public Holds holds() {
+        return holds;
+    }
+
+    /// Deletes the local segments of a trashed topic that are in the object store. Completes with the bytes freed.
+    /// It is a step like the opening of a replica, so a restore waits for it.
+    public CompletableFuture<Long> dropUploadedOfTrashed(Uuid topicId) {
+        CompletableFuture<Long> freed = new CompletableFuture<>();
+        enqueue(() -> onWorker(() -> freed.complete(
+                        trashed.dropUploaded(topicId, latest, this::isClosed, settings, wallClock.retentionNowMs())))
+                .thenRun(() -> freed.complete(0L)));
+        return freed;
+    }
+
+    private boolean isClosed(TopicIdPartition id) {
+        return !partitions.containsKey(id) && !closing.contains(new StoredPartition(id.topicId(), id.partition()));
     }
 
     public Optional<Partition> find(TopicIdPartition id) {

@@ -14,6 +14,11 @@ public final class RemoteParts {
         public LogView over(PartitionView view) {
             return reader.over(view);
         }
+
+        @Override
+        public long sizeBytes() {
+            return log.sizeBytes();
+        }
     }
 
     private RemoteParts() {}

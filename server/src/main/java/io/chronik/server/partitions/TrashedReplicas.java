@@ -1,6 +1,8 @@
 package io.chronik.server.partitions;
 
 import io.chronik.log.LogStore;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.ClusterImage;
@@ -9,8 +11,10 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.tier.RemoteLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -61,6 +65,35 @@ record TrashedReplicas(int nodeId, LogStore store) {
                     .addKeyValue("partition", stored)
                     .log("could not delete the files of a purged topic; the next start quarantines them");
         }
+    }
+
+    /// Opens each log of a trashed topic just to delete its uploaded segments. Returns the bytes freed.
+    long dropUploaded(
+            Uuid topicId,
+            ClusterImage image,
+            Predicate<TopicIdPartition> isClosed,
+            TopicSettingsSource settings,
+            long nowMs) {
+        TrashedTopic topic = image.trash().topic(topicId).orElse(null);
+        if (topic == null) return 0;
+        long freedBytes = 0;
+        for (int index = 0; index < topic.partitions().size(); index++) {
+            TopicIdPartition id = new TopicIdPartition(topicId, index, topic.name());
+            RemoteLog remote = image.tiers().remoteLog(topicId, index);
+            if (!remote.mode().isServed() || !isClosed.test(id) || !store.exists(id)) continue;
+            // The settings may be those of another topic of this name. None of them decides what is deleted here.
+            PartitionLog log = store.openOrCreate(id, settings.logSettings(image, topic.name()), nowMs);
+            try {
+                if (log.view().damaged()) continue;
+                log.setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
+                log.advanceStartOffset(Math.min(remote.endOffset(), store.highWatermark(log)));
+                freedBytes += log.deleteOldSegments(log.view().startOffset(), nowMs);
+            } finally {
+                log.close();
+            }
+        }
+        if (freedBytes > 0) store.closed().onSegmentsDeleted();
+        return freedBytes;
     }
 
     /// Call before `partitions` of a topic are opened.

@@ -59,6 +59,10 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_GROUPS,
         /// Asks a leader how much of its logs is uploaded.
         STORAGE_STATUS,
+        /// Asks a leader what holds the records of a topic.
+        HOLDS,
+        /// Asks which topics a node's queries are reading.
+        QUERY_HOLDS,
         /// Asks a leader whether its logs have changed in a way that Parquet copies must follow.
         PARQUET_COPIES,
         /// Asks which clients a node has seen.

@@ -47,6 +47,7 @@ final class TrashSweeper {
     private final MetadataService metadata;
     private final LogStore store;
     private final TrashFiles files;
+    private final TrashRelief relief;
     private final WallClock clock;
     private final Lane lane;
     private final ConfigCatalog catalog = new KafkaConfigCatalog();
@@ -67,6 +68,7 @@ final class TrashSweeper {
         this.metadata = cluster.metadata();
         this.store = store;
         this.files = files;
+        this.relief = new TrashRelief(cluster.replicas(), files);
         this.clock = clock;
         this.lane = cluster.node().lanes().lane("trash");
     }
@@ -76,6 +78,7 @@ final class TrashSweeper {
     void onImage(ImageDelta delta) {
         if (delta.before().trash() == delta.after().trash()) return;
         files.forget(delta.topics());
+        relief.forget(delta.topics());
         lane.execute(() -> {
             if (sweeping) changedMeanwhile = true;
             else if (next == null || !changedMeanwhile) {
@@ -136,7 +139,13 @@ final class TrashSweeper {
             return CompletableFuture.completedFuture(
                     Math.clamp(headroomBytes / FASTEST_BYTES_PER_MS, MIN_PAUSE_MS, MAX_PAUSE_MS));
         }
-        List<Uuid> ids = TrashPurges.toFree(-headroomBytes, image.trash(), files::sizeBytes);
+        return relief.dropUploaded(image)
+                .thenCompose(frees -> frees
+                        ? CompletableFuture.completedFuture(AFTER_PURGE_MS)
+                        : purge(relief.toPurge(-headroomBytes, image, usage, clock.nowMs())));
+    }
+
+    private CompletableFuture<Long> purge(List<Uuid> ids) {
         if (ids.isEmpty()) return CompletableFuture.completedFuture(MAX_PAUSE_MS);
         return TrashChange.DECISION
                 .submit(metadata, new TrashChange.FreeDisk(ids))

@@ -10,6 +10,7 @@ import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
+import io.chronik.server.holds.status.HoldStatus;
 import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.scrub.Scrubs;
@@ -49,6 +50,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 resources.store(),
                 trash::sizeBytes);
         Scrubs.install(cluster, joined.replicas().repairs());
+        HoldStatus.install(cluster);
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

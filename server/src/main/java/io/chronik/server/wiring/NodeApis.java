@@ -156,7 +156,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
                 new DeleteRecordsHandler(
                         lookup,
                         node.replicas().settings(),
-                        node.replicas().registry().maintenance().guard(),
+                        node.replicas().registry().holds(),
                         node.replicas().registry().remoteStorage(),
                         workers()));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));

@@ -5,10 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.read.LogView;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
@@ -16,6 +20,7 @@ import io.chronik.server.trash.RestoredTransactions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
@@ -111,5 +116,44 @@ class TrashedReplicasTest extends OneRegistry {
         restore(ORDERS, forced ? 1 : PartitionImage.NEVER);
 
         assertThat(registry.find(ORDERS).isPresent()).isEqualTo(forced);
+    }
+
+    @Test
+    void aTrashedTieredTopicGivesUpOnlyItsUploadedSegmentsAndCanBeRestored() {
+        // Given three segments, of which two are uploaded
+        var state = new PartitionImage(List.of(SELF, 2), List.of(SELF), SELF, 0, 0);
+        publish(new Command.CreateTopic("orders", ORDERS.topicId(), List.of(state), new TreeMap<>()));
+        Partition partition = registry.find(ORDERS).orElseThrow();
+        for (int i = 0; i < 3; i++) {
+            CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+            var batch = MemoryRecords.withIdempotentRecords(
+                    Compression.NONE, PRODUCER, (short) 0, i, new SimpleRecord(new byte[100_000]));
+            partition.lane().execute(() -> {
+                partition.roll();
+                partition.append(batch, Acks.ALL, 20_000, outcome::complete);
+            });
+            outcome.join();
+        }
+        var manifest = Optional.of(new ObjectAddress("", "manifest"));
+        publish(new TierCommand.SetRemoteLog(
+                ORDERS.topicId(),
+                0,
+                new RemoteLog(1, RemoteLog.Mode.TIERED, 0, 2, 0, 200_000, 0, manifest, List.of(), false, false, 0)));
+        publish(new TrashCommand.TrashTopic(ORDERS.topicId(), 0));
+
+        // When
+        long freedBytes = registry.dropUploadedOfTrashed(ORDERS.topicId()).join();
+
+        // Then
+        await().until(() -> !store.closed().isDeleting());
+        assertThat(freedBytes).isGreaterThan(200_000);
+        assertThat(store.closed().sizeBytes(ORDERS.topicId(), 0)).isBetween(100_000L, 150_000L);
+        restore(ORDERS, PartitionImage.NEVER);
+        await().until(() -> view(ORDERS).leading());
+        assertThat(view(ORDERS).startOffset()).isZero();
+        assertThat(view(ORDERS).log())
+                .returns(2L, LogView::startOffset)
+                .returns(3L, LogView::endOffset)
+                .returns(false, LogView::damaged);
     }
 }

@@ -13,10 +13,10 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.TopicSettings;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.holds.NoHolds;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.partitions.RemoteStorage;
-import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +72,7 @@ class DeleteRecordsPolicyTest {
                     new DeleteRecordsRequest.Builder(data).build((short) 2), new RecordedConnection());
 
             // When
-            new DeleteRecordsHandler(lookup, new Settings(config), RemovalGuard.NONE, RemoteStorage.NONE, Runnable::run)
+            new DeleteRecordsHandler(lookup, new Settings(config), NoHolds.create(), RemoteStorage.NONE, Runnable::run)
                     .handle(request);
 
             // Then

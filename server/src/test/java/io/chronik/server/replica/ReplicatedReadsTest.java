@@ -26,10 +26,10 @@ import io.chronik.server.api.records.SilentMeter;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
+import io.chronik.server.holds.NoHolds;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.partitions.RemoteStorage;
-import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -440,7 +440,7 @@ class ReplicatedReadsTest {
                 .setTopics(List.of(new DeleteRecordsTopic().setName("topic").setPartitions(partitions)));
         RecordedRequest request =
                 new RecordedRequest(new DeleteRecordsRequest.Builder(data).build((short) 2), connection);
-        new DeleteRecordsHandler(lookup, new DefaultSettings(), RemovalGuard.NONE, RemoteStorage.NONE, Runnable::run)
+        new DeleteRecordsHandler(lookup, new DefaultSettings(), NoHolds.create(), RemoteStorage.NONE, Runnable::run)
                 .handle(request);
         return request;
     }

@@ -66,6 +66,11 @@ record ObservedStore(
     }
 
     @Override
+    public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
+        return store.peek(key, endOffset);
+    }
+
+    @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
         store.onReset(listener);
     }

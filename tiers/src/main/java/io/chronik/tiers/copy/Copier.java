@@ -7,6 +7,8 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
+import io.chronik.server.holds.HoldSource;
+import io.chronik.server.holds.Holds;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
@@ -23,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -57,7 +58,7 @@ public final class Copier implements AutoCloseable {
     private volatile boolean isClosed;
 
     private ClusterImage configured;
-    private CopySettings settings;
+    private volatile CopySettings settings;
     private int transferCount;
     private boolean lacksAccess;
     private boolean isCheckingDisk;
@@ -69,7 +70,6 @@ public final class Copier implements AutoCloseable {
     /// @param ids random numbers for the keys of new objects. It is called on `disk`.
     /// @param controller submits [CopyCommit#DECISION]
     /// @param diskUsage of the data directory. It is called on `disk`.
-    /// @param isHeld whether a queue may keep records from total retention, which it does by keeping the local log
     public record Ports(
             Lane lane,
             Executor disk,
@@ -80,7 +80,7 @@ public final class Copier implements AutoCloseable {
             Manifests manifests,
             Function<CopyCommit, CompletableFuture<CopyCommit.Results>> controller,
             Supplier<LogStore.Usage> diskUsage,
-            Predicate<Partition> isHeld) {}
+            Holds holds) {}
 
     private record Planning(LedPartition partition, Situation situation) {}
 
@@ -98,7 +98,7 @@ public final class Copier implements AutoCloseable {
         this.ports = ports;
         this.lane = ports.lane();
         this.commits = new CommitQueue(lane, ports.controller());
-        this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.isHeld());
+        this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.holds());
         this.configured = image.get();
         this.settings = config.node(configured);
     }
@@ -126,6 +126,20 @@ public final class Copier implements AutoCloseable {
             led.values().forEach(LedPartition::invalidatePlan);
             advanceAll();
         });
+    }
+
+    /// Uploads one partition's records below `endOffset` without waiting for any interval.
+    void hurry(Partition partition, long endOffset) {
+        lane.execute(() -> {
+            LedPartition known = led.get(partition);
+            if (known != null) known.hurry(endOffset);
+        });
+    }
+
+    /// Holds what the backup still lacks. Register it with the node's [Holds].
+    public HoldSource pendingUploads() {
+        return new PendingUploads(
+                this, () -> settings.backsUp() && MetadataVersions.finalized(image.get()) >= MetadataVersions.TIERS);
     }
 
     /// The partitions that this node leads, and that are backed up or have a copy. A new one appears within a tick.

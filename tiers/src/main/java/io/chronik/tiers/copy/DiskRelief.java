@@ -6,6 +6,11 @@ import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.HoldPolicy;
+import io.chronik.replication.holds.Pressure;
+import io.chronik.server.holds.Holds;
 import io.chronik.server.partitions.RemoteParts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,13 +18,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Frees a disk that is filling up by dropping the local segments that are in the object store, oldest first, on
-/// leaders and followers. It may block on the disk.
+/// leaders and followers. A segment that still grows cannot go, so it also rolls large ones. It may block on the
+/// disk.
 final class DiskRelief {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
 
@@ -29,16 +36,20 @@ final class DiskRelief {
     /// Files are deleted in the background, so the usage is out of date for a moment after a drop.
     private static final int CHECKS_AFTER_DROP = 2;
 
+    /// Active segments may take the disk's size divided by this, or the free space of a filling one.
+    private static final int ACTIVE_SHARE = 10;
+
     private final Collection<Partition> partitions;
     private final Supplier<LogStore.Usage> disk;
-    private final Predicate<Partition> isHeld;
+    private final Holds holds;
+    private final Set<Partition> asking = ConcurrentHashMap.newKeySet();
     private int checksToSkip;
 
     /// `newestMs` also covers the partition's earlier segments, which must go first.
     private record Droppable(Partition partition, long endOffset, long sizeBytes, long newestMs) {}
 
-    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk, Predicate<Partition> isHeld) {
-        this.isHeld = isHeld;
+    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk, Holds holds) {
+        this.holds = holds;
         this.partitions = partitions;
         this.disk = disk;
     }
@@ -51,7 +62,27 @@ final class DiskRelief {
         boolean isFilling = usage.totalBytes() > 0 && excessBytes > 0;
         if (checksToSkip > 0) checksToSkip--;
         else if (isFilling) drop(excessBytes + usage.totalBytes() / 100 * MARGIN_PERCENT);
+        if (usage.totalBytes() > 0)
+            rollAbove(Math.max(isFilling ? usage.usableBytes() : usage.totalBytes(), usage.totalBytes() / ACTIVE_SHARE)
+                    / ACTIVE_SHARE);
         return isFilling;
+    }
+
+    /// Rolls the larger active segments if all together exceed `maxBytes`.
+    private void rollAbove(long maxBytes) {
+        Map<Partition, Long> sizes = new LinkedHashMap<>();
+        for (Partition partition : partitions) {
+            PartitionView view = partition.view();
+            if (isTiered(view) && view.log().sealedEndOffset() < view.log().endOffset())
+                sizes.put(
+                        partition,
+                        RemoteLogs.sizeBytes(view.log().segmentsFrom(view.log().sealedEndOffset())));
+        }
+        long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+        if (totalBytes <= maxBytes) return;
+        sizes.forEach((partition, sizeBytes) -> {
+            if (sizeBytes >= totalBytes / sizes.size() / 2) onLane(partition, partition::roll);
+        });
     }
 
     private void drop(long wantedBytes) {
@@ -71,13 +102,16 @@ final class DiskRelief {
                 .addKeyValue("partitions", endOffsets.size())
                 .addKeyValue("bytes", sizeBytes)
                 .log("the disk is filling up; dropping local segments that are in the object store");
-        endOffsets.forEach((partition, endOffset) -> partition.lane().execute(() -> drop(partition, endOffset)));
+        endOffsets.forEach(this::drop);
     }
 
     private void addDroppable(Partition partition, List<Droppable> droppable) {
         PartitionView view = partition.view();
-        long limitOffset = Math.min(view.remote().endOffset(), view.highWatermark());
-        if (!isTiered(view) || view.log().startOffset() >= limitOffset || isHeld.test(partition)) return;
+        if (!isTiered(view)) return;
+        // From 0, because a follower has segments below the start offset that it has taken over.
+        Deletion all = Deletion.of(Deleter.DISK_RELIEF, 0, view.highWatermark());
+        long limitOffset = HoldPolicy.decide(all, List.of(PendingUploads.of(view)), Pressure.FILLING, 0)
+                .endOffset();
         long newestMs = -1;
         for (SegmentInfo segment : view.log().segmentsFrom(0)) {
             if (segment.nextOffset() > limitOffset || segment.sizeBytes() == 0) return;
@@ -91,14 +125,27 @@ final class DiskRelief {
         return RemoteParts.logOf(view).mode() == RemoteLog.Mode.TIERED;
     }
 
-    private static void drop(Partition partition, long endOffset) {
-        try {
-            if (isTiered(partition.view())) partition.dropUploaded(endOffset);
-        } catch (LogFailure failure) {
-            LOG.atError()
-                    .setCause(failure)
-                    .addKeyValue("partition", partition.id())
-                    .log("could not drop uploaded segments");
-        }
+    private void drop(Partition partition, long endOffset) {
+        if (!asking.add(partition)) return;
+        Deleter deleter = holds.needLocalLog() ? Deleter.LOCAL_RETENTION : Deleter.DISK_RELIEF;
+        var _ = holds.clear(
+                        partition, Deletion.of(deleter, partition.view().log().startOffset(), endOffset))
+                .thenAccept(clearedOffset -> {
+                    asking.remove(partition);
+                    onLane(partition, () -> partition.dropUploaded(clearedOffset));
+                });
+    }
+
+    private static void onLane(Partition partition, Runnable change) {
+        partition.lane().execute(() -> {
+            try {
+                if (isTiered(partition.view())) change.run();
+            } catch (LogFailure failure) {
+                LOG.atError()
+                        .setCause(failure)
+                        .addKeyValue("partition", partition.id())
+                        .log("could not drop uploaded segments");
+            }
+        });
     }
 }

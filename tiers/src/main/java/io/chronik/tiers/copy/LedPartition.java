@@ -34,6 +34,7 @@ final class LedPartition {
     private final Copier.Ports ports;
     private final Partition partition;
     private final int leaderEpoch;
+    private final RetentionGate retention;
     private final Backlog backlog = new Backlog();
     private final List<Deletion> deletions = new ArrayList<>(0);
 
@@ -59,7 +60,7 @@ final class LedPartition {
     private long commitAtMs = Long.MIN_VALUE;
     private long backoffMs;
 
-    /// Nobody knows how long the records below it waited for earlier leaders.
+    /// The records below it are urgent: they have waited for earlier leaders, or a deleter waits for them.
     private long inheritedEnd = -1;
 
     private long emptyEnd = -1;
@@ -80,6 +81,7 @@ final class LedPartition {
         this.ports = ports;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
+        this.retention = new RetentionGate(ports.holds(), partition, ports.lane(), this::invalidatePlan);
     }
 
     boolean leads(PartitionView view) {
@@ -107,6 +109,13 @@ final class LedPartition {
     void invalidatePlan() {
         planAtMs = Long.MIN_VALUE;
         retentionAtMs = Long.MIN_VALUE;
+    }
+
+    /// A deleter waits for the upload of the records below `endOffset`.
+    void hurry(long endOffset) {
+        if (inheritedEnd < 0 || endOffset <= inheritedEnd) return;
+        inheritedEnd = endOffset;
+        planAtMs = Long.MIN_VALUE;
     }
 
     void end() {
@@ -274,6 +283,7 @@ final class LedPartition {
                         copier.settings(),
                         wallMs,
                         ports.clock().retentionNowMs(),
+                        retention::clear,
                         progress));
     }
 

@@ -51,9 +51,10 @@ public final class NodeCopier implements TierPart {
                 manifests,
                 commit -> CopyCommit.DECISION.submit(cluster.metadata(), commit),
                 cluster.replicas()::diskUsage,
-                partition -> cluster.replicas().maintenance().guard().mayKeep(partition));
+                cluster.replicas().holds());
         copier = new Copier(
                 cluster.nodeId(), cluster.replicas().all(), cluster.metadata()::image, new NodeCopyConfig(node), ports);
+        cluster.replicas().holds().register(copier.pendingUploads());
     }
 
     public Copier copier() {

@@ -1,9 +1,12 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.log.cleaner.RetentionPolicy;
+import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -135,7 +138,7 @@ final class Planner {
         return RemoteLogs.withMode(RemoteLogs.from(log, local.startOffset(), now.manifest()), RemoteLog.Mode.BACKUP);
     }
 
-    /// Total retention never passes the local start offset, since a queue keeps records by keeping the local log.
+    /// Total retention never passes the local start offset, or a hold.
     private long retainedOffset() {
         List<SegmentInfo> segments = new ArrayList<>();
         if (now.manifest().isPresent()) segments.addAll(now.manifest().get().segmentsFrom(log.startOffset()));
@@ -144,11 +147,25 @@ final class Planner {
                     new WholeCopy(log.endOffset(), Math.clamp(log.sizeBytes(), 1, Integer.MAX_VALUE), log.newestMs()));
         int remoteCount = segments.size();
         segments.addAll(pending);
-        int count = new RetentionPolicy(
-                        topic.log().retention(), log.startOffset(), now.view().highWatermark(), now.retentionNowMs())
-                .deletable(segments);
-        if (count >= remoteCount) return local.startOffset();
-        return count == 0 ? log.startOffset() : Math.min(segments.get(count - 1).nextOffset(), local.startOffset());
+        RetentionPolicy policy = retentionBelow(now.view().highWatermark());
+        RetentionReach reach = policy.reach(segments);
+        long wantedOffset = policy.deletable(segments) >= remoteCount
+                ? local.startOffset()
+                : Math.min(reach.endOffset(), local.startOffset());
+        long clearedOffset = now.expiry()
+                .applyAsLong(new Deletion(
+                        Deleter.STORE_RETENTION,
+                        log.startOffset(),
+                        wantedOffset,
+                        reach.bySizeOffset(),
+                        reach.retentionMs()));
+        return clearedOffset >= wantedOffset
+                ? wantedOffset
+                : retentionBelow(clearedOffset).reach(segments).endOffset();
+    }
+
+    private RetentionPolicy retentionBelow(long limitOffset) {
+        return new RetentionPolicy(topic.log().retention(), log.startOffset(), limitOffset, now.retentionNowMs());
     }
 
     private boolean hasHole() {
@@ -213,7 +230,10 @@ final class Planner {
     }
 
     private long untilOlderThan(SegmentInfo segment, long ageMs) {
-        return ageMs < 0 ? NEVER : ageMs - Math.max(0, now.nowMs() - segment.newestMs());
+        boolean isFuture = segment.newestMs() > now.nowMs();
+        return ageMs < 0
+                ? NEVER
+                : ageMs - Math.max(0, isFuture ? now.progress().pendingMs() : now.nowMs() - segment.newestMs());
     }
 
     private boolean fillsObject() {

@@ -2,9 +2,11 @@ package io.chronik.tiers.copy;
 
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deletion;
 import io.chronik.tiers.format.Manifest;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /// All that the [Planner] knows about a partition.
 ///
@@ -12,6 +14,7 @@ import java.util.Set;
 /// @param log the remote log that `view` has
 /// @param manifest of `log`, if it is in memory
 /// @param nowMs the wall-clock time, read before `view`
+/// @param expiry how far the holds let retention go
 record Situation(
         PartitionView view,
         RemoteLog log,
@@ -20,6 +23,7 @@ record Situation(
         CopySettings node,
         long nowMs,
         long retentionNowMs,
+        ToLongFunction<Deletion> expiry,
         Progress progress) {
 
     /// @param pendingMs how long the oldest stable record has waited for its upload

@@ -34,6 +34,7 @@ import io.chronik.replication.FetchPoint;
 import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
+import io.chronik.server.holds.Holds;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.server.partitions.RemoteStorage;
@@ -109,6 +110,8 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
             .apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS))
             .apply(claim(5));
     Manifests manifests = new Manifests(this);
+    final Holds holds =
+            new Holds(this::nowMs, () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000), Runnable::run);
 
     private final Uuid topicId = new Uuid(3, 4);
     private final Random random = new Random(1);
@@ -202,7 +205,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
                 manifests,
                 this::submit,
                 () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000),
-                _ -> false);
+                holds);
         copier = new Copier(SELF, partitions, () -> image, this, ports);
         copier.start();
         time.settle();

@@ -98,7 +98,7 @@ final class Schedule {
     }
 
     private void restore(Region region, LogRead read) {
-        RecordScan scan = RecordScan.ofDueTimes(rule.header(), rule.maxDelayMs(), !rule.includesKeyed());
+        RecordScan scan = RecordScan.ofDueTimes(rule.header(), rule.maxDelayMs(), rule.forms(), !rule.includesKeyed());
         List<LogRead.Batch> batches = read.batches();
         for (LogRead.Batch batch : batches.subList(read.indexOf(region.restoreOffset), batches.size())) {
             if (batch.baseOffset() > region.lastOffset) break;

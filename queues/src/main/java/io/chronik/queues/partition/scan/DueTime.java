@@ -3,14 +3,15 @@ package io.chronik.queues.partition.scan;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the due time in a record header. It has one of three forms:
 /// - milliseconds since the epoch as decimal text, such as `1798345800000`;
 /// - the same as a big-endian long of 8 bytes;
 /// - an ISO 8601 date and time with an offset, such as `2026-12-27T04:30:00Z`.
+///
+/// [DueForms] says whether their common variants are read too.
 ///
 /// A result is a time in milliseconds, or one of the negative constants.
 public final class DueTime {
@@ -23,18 +24,47 @@ public final class DueTime {
     public static final long TOO_DISTANT = -3;
 
     /// The year 2200. A later time is a mistake, such as microseconds, even where retention is unlimited.
-    private static final long LATEST_MS = 7_258_118_400_000L;
+    static final long LATEST_MS = 7_258_118_400_000L;
+
+    /// As seconds the year 2001, and as milliseconds January 1970.
+    private static final long EARLIEST_SECONDS = 1_000_000_000;
 
     private static final int MAX_TEXT_BYTES = 64;
+    private static final int MAX_COMMON_TEXT_BYTES = 96;
 
     private DueTime() {}
 
+    /// The due time in the last header called `name`, in any notation and with any delay.
+    public static long of(Header[] headers, String name) {
+        return of(headers, name, DueForms.COMMON_AND_SECONDS);
+    }
+
+    public static long of(Header[] headers, String name, DueForms forms) {
+        byte[] value = null;
+        for (Header header : headers) if (header.key().equals(name)) value = header.value();
+        return limit(inMillis(parse(value == null ? null : ByteBuffer.wrap(value), forms), forms), -1, -1);
+    }
+
+    static boolean looksLikeSeconds(long parsed) {
+        return parsed >= EARLIEST_SECONDS && parsed <= LATEST_MS / 1_000;
+    }
+
+    /// Settles the unit of a result of [#parse].
+    static long inMillis(long parsed, DueForms forms) {
+        if (!looksLikeSeconds(parsed)) return parsed;
+        return switch (forms) {
+            case STRICT -> parsed;
+            case COMMON -> MALFORMED;
+            case COMMON_AND_SECONDS -> parsed * 1_000;
+        };
+    }
+
     /// Does not change the position of `header`. A header without a value is like none.
-    public static long parse(@Nullable ByteBuffer header) {
+    static long parse(@Nullable ByteBuffer header, DueForms forms) {
         if (header == null) return NONE;
         int from = header.position();
         int end = header.limit();
-        if (end - from > MAX_TEXT_BYTES) return MALFORMED;
+        if (end - from > (forms == DueForms.STRICT ? MAX_TEXT_BYTES : MAX_COMMON_TEXT_BYTES)) return MALFORMED;
         // No text starts with a zero byte, and every plausible long does.
         if (end - from == Long.BYTES && header.get(from) == 0) return header.getLong(from);
         while (from < end && isSpace(header.get(from))) from++;
@@ -43,7 +73,7 @@ public final class DueTime {
         long dueMs = 0;
         for (int at = from; at < end; at++) {
             int digit = header.get(at) - '0';
-            if (digit < 0 || digit > 9) return parseIso(header, from, end);
+            if (digit < 0 || digit > 9) return parseText(header, from, end, forms);
             dueMs = dueMs > (Long.MAX_VALUE - digit) / 10 ? Long.MAX_VALUE : dueMs * 10 + digit;
         }
         return dueMs;
@@ -63,16 +93,8 @@ public final class DueTime {
         return b == ' ' || b == '\t' || b == '\r' || b == '\n';
     }
 
-    private static long parseIso(ByteBuffer header, int from, int end) {
-        byte[] text = new byte[end - from];
-        header.get(from, text);
-        try {
-            OffsetDateTime time = OffsetDateTime.parse(new String(text, ISO_8859_1));
-            long seconds = Math.clamp(time.toEpochSecond(), -1, Long.MAX_VALUE / 2_000);
-            // Rounded up, so that the record is not early.
-            return Math.max(0, seconds * 1_000 + Math.ceilDiv(time.getNano(), 1_000_000));
-        } catch (DateTimeException e) {
-            return MALFORMED;
-        }
+    private static long parseText(ByteBuffer header, int from, int end, DueForms forms) {
+        String text = ISO_8859_1.decode(header.slice(from, end - from)).toString();
+        return forms == DueForms.STRICT ? DueText.parseIso(text) : DueText.parse(text);
     }
 }

@@ -22,27 +22,32 @@ public final class RecordScan {
     private final boolean readsKeys;
     private final List<ByteBuffer> headerNames;
     private final long maxDelayMs;
+    private final DueForms forms;
 
     public interface Visitor {
         /// Returns whether to go on.
         ///
         /// @param dueMs a result of [DueTime]
         boolean visit(long offset, long keyHash, long dueMs);
+
+        /// Follows a visit that has gone on, if the record's due time looks like seconds and was accepted.
+        default void onSeconds(long offset) {}
     }
 
-    private RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long maxDelayMs) {
+    private RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long maxDelayMs, DueForms forms) {
+        this.forms = forms;
         this.readsKeys = readsKeys;
         this.headerNames = headerNames;
         this.maxDelayMs = maxDelayMs;
     }
 
     public static RecordScan ofKeys() {
-        return new RecordScan(true, List.of(), -1);
+        return new RecordScan(true, List.of(), -1, DueForms.STRICT);
     }
 
     /// @param maxDelayMs negative if unlimited
-    public static RecordScan ofDueTimes(String header, long maxDelayMs, boolean withKeys) {
-        return new RecordScan(withKeys, List.of(ByteBuffer.wrap(header.getBytes(UTF_8))), maxDelayMs);
+    public static RecordScan ofDueTimes(String header, long maxDelayMs, DueForms forms, boolean withKeys) {
+        return new RecordScan(withKeys, List.of(ByteBuffer.wrap(header.getBytes(UTF_8))), maxDelayMs, forms);
     }
 
     /// Visits the records of a deliverable batch from `firstOffset` on. If the batch is corrupt, its remaining offsets
@@ -58,7 +63,13 @@ public final class RecordScan {
                 long offset = batch.baseOffset() + reader.offsetDelta();
                 if (offset < next || offset > batch.lastOffset()) continue;
                 long keyHash = readsKeys ? hash(reader.key().bytes()) : NO_KEY;
-                if (!visitor.visit(offset, keyHash, dueMs(reader, bytes))) return offset;
+                long parsed = headerNames.isEmpty()
+                        ? DueTime.NONE
+                        : DueTime.parse(reader.header(0).bytes(), forms);
+                long dueMs = dueMs(parsed, reader, bytes);
+                if (!visitor.visit(offset, keyHash, dueMs)) return offset;
+                if (dueMs >= 0 && forms != DueForms.STRICT && DueTime.looksLikeSeconds(parsed))
+                    visitor.onSeconds(offset);
                 next = offset + 1;
             }
         } catch (UnreadableBatchException corrupt) {
@@ -69,12 +80,12 @@ public final class RecordScan {
         return batch.lastOffset() + 1;
     }
 
-    private long dueMs(RecordReader reader, ByteBuffer batch) {
-        if (headerNames.isEmpty()) return DueTime.NONE;
+    private long dueMs(long parsed, RecordReader reader, ByteBuffer batch) {
+        if (parsed < 0) return parsed;
         long timestampMs = BatchHeader.isLogAppendTime(batch, 0)
                 ? BatchHeader.maxTimestamp(batch, 0)
                 : BatchHeader.baseTimestamp(batch, 0) + reader.timestampDelta();
-        return DueTime.limit(DueTime.parse(reader.header(0).bytes()), timestampMs, maxDelayMs);
+        return DueTime.limit(DueTime.inMillis(parsed, forms), timestampMs, maxDelayMs);
     }
 
     /// FNV-1a with 64 bits. The hash is stored, so it must not change. Keys that collide share one order.

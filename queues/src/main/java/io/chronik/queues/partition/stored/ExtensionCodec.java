@@ -3,6 +3,7 @@ package io.chronik.queues.partition.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.queues.partition.ranges.OffsetRange;
+import io.chronik.queues.partition.scan.DueForms;
 import io.chronik.queues.partition.stored.StoredSchedule.Region;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
@@ -15,8 +16,8 @@ import java.util.function.Supplier;
 /// The bytes of a [StateExtension]. Every number is an unsigned varlong, and a list starts with its length.
 ///
 ///     version | sequence | deadLetterCount | schedule* | cleared* | listed* | backlog*
-///     schedule: headerLength | header | maxDelayMs | flags (1 includesKeyed, 2 open) | cursorDueMs | cursorOffset
-///               | (range | count | earliestDueMs)*
+///     schedule: headerLength | header | maxDelayMs | flags (1 includesKeyed, 2 open, 4 * forms)
+///               | cursorDueMs | cursorOffset | (range | count | earliestDueMs)*
 ///     cleared:  nextRange
 ///     listed:   nextRange | deliveryCount | notBeforeMs | archiving (0 or 1)
 ///     backlog:  range | keyHash | count
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 ///     nextRange: a range whose first offset counts from the last offset of the one before it in its list, or from 0
 final class ExtensionCodec {
     private static final int VERSION = 0;
+    private static final List<DueForms> FORMS = List.of(DueForms.STRICT, DueForms.COMMON, DueForms.COMMON_AND_SECONDS);
 
     private ExtensionCodec() {}
 
@@ -71,7 +73,9 @@ final class ExtensionCodec {
             number(header.length);
             bytes.writeBytes(header);
             number(schedule.rule().maxDelayMs());
-            number((schedule.rule().includesKeyed() ? 1 : 0) | (schedule.open() ? 2 : 0));
+            number((schedule.rule().includesKeyed() ? 1 : 0)
+                    | (schedule.open() ? 2 : 0)
+                    | FORMS.indexOf(schedule.rule().forms()) << 2);
             number(schedule.cursorDueMs());
             number(schedule.cursorOffset());
             list(schedule.regions(), this::region);
@@ -132,7 +136,9 @@ final class ExtensionCodec {
             bytes.get(header);
             long maxDelayMs = number();
             long flags = number();
-            DelayRule rule = new DelayRule(new String(header, UTF_8), maxDelayMs, (flags & 1) != 0);
+            check(flags >>> 2 < FORMS.size(), "a schedule was written by a later release");
+            DelayRule rule = new DelayRule(
+                    new String(header, UTF_8), maxDelayMs, FORMS.get((int) (flags >>> 2)), (flags & 1) != 0);
             return new StoredSchedule(rule, (flags & 2) != 0, number(), number(), list(this::region));
         }
 

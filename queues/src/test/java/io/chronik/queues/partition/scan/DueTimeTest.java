@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `-Dtest.scale=N` fuzzes N times as long.
 class DueTimeTest {
@@ -18,7 +21,7 @@ class DueTimeTest {
     @Test
     void allThreeFormsGiveTheSameTime() {
         assertThat(parse(" " + DUE_MS + "\n")).isEqualTo(DUE_MS);
-        assertThat(DueTime.parse(ByteBuffer.allocate(8).putLong(0, DUE_MS))).isEqualTo(DUE_MS);
+        assertThat(strict(ByteBuffer.allocate(8).putLong(0, DUE_MS))).isEqualTo(DUE_MS);
         assertThat(parse("2027-01-15T08:00:00Z")).isEqualTo(DUE_MS);
         assertThat(parse("2027-01-15T09:00+01:00")).isEqualTo(DUE_MS);
     }
@@ -35,9 +38,9 @@ class DueTimeTest {
         for (String text : List.of("", " ", "-5", "1.8e12", "tomorrow", "2027-01-15T08:00:00", "2027-02-30T08:00Z")) {
             assertThat(parse(text)).as(text).isEqualTo(DueTime.MALFORMED);
         }
-        assertThat(DueTime.parse(ByteBuffer.allocate(8).putLong(0, -1))).isEqualTo(DueTime.MALFORMED);
-        assertThat(DueTime.parse(UTF_16.encode("123"))).isEqualTo(DueTime.MALFORMED);
-        assertThat(DueTime.parse(null)).isEqualTo(DueTime.NONE);
+        assertThat(strict(ByteBuffer.allocate(8).putLong(0, -1))).isEqualTo(DueTime.MALFORMED);
+        assertThat(strict(UTF_16.encode("123"))).isEqualTo(DueTime.MALFORMED);
+        assertThat(strict(null)).isEqualTo(DueTime.NONE);
     }
 
     @Test
@@ -66,7 +69,7 @@ class DueTimeTest {
             }
             ByteBuffer header = ByteBuffer.wrap(bytes);
 
-            long dueMs = DueTime.parse(header);
+            long dueMs = DueTime.parse(header, i % 2 == 0 ? DueForms.STRICT : DueForms.COMMON);
 
             assertThat(dueMs >= 0 || dueMs == DueTime.MALFORMED)
                     .as(Arrays.toString(bytes))
@@ -75,7 +78,40 @@ class DueTimeTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2027-01-15 08:00:00Z",
+                "2027-01-15T08:00:00+0000",
+                "2027-01-15 09:00:00+01",
+                "2027-01-15 07:59:59.999001+00:00",
+                "2027-01-15T07:59:59,9995Z",
+                "2027-01-15 08:00:00 UTC",
+                "2027-01-15 02:30:00 -0530",
+                "2027-01-15 09:00:00.000000000 +0100 CET m=+3600.000012345",
+                "2027-01-15T09:00+01:00[Europe/Paris]",
+                "1799999999999.25",
+                "1800000000000.0",
+                "1.8E12",
+                "1.8e+12"
+            })
+    void commonNotationsAreReadAndNeverEarly(String text) {
+        assertThat(DueTime.parse(UTF_8.encode(text), DueForms.COMMON)).isEqualTo(DUE_MS);
+        assertThat(parse(text)).as("a schedule of an earlier release").isEqualTo(DueTime.MALFORMED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"2027-01-15 08:00:00", "2027-01-15 08:00:00 CST", "2027-01-15 08:00+2500", "1,800", "1e999"})
+    void aTimeThatNeedsAGuessIsMalformed(String text) {
+        assertThat(DueTime.parse(UTF_8.encode(text), DueForms.COMMON)).isEqualTo(DueTime.MALFORMED);
+    }
+
+    private static long strict(@Nullable ByteBuffer header) {
+        return DueTime.parse(header, DueForms.STRICT);
+    }
+
     private static long parse(String text) {
-        return DueTime.parse(UTF_8.encode(text));
+        return strict(UTF_8.encode(text));
     }
 }

@@ -57,7 +57,7 @@ class RecordScanTest {
     private static List<Seen> scan(ByteBuffer batch) {
         List<Seen> seen = new ArrayList<>();
         LogRead.Batch only = LogRead.of(10, batch, List.of()).batches().getFirst();
-        RecordScan.ofDueTimes("due", 1_000, true)
+        RecordScan.ofDueTimes("due", 1_000, DueForms.STRICT, true)
                 .scan(only, 10, (offset, keyHash, dueMs) -> seen.add(new Seen(offset, keyHash, dueMs)));
         return seen;
     }

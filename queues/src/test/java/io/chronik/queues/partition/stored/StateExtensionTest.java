@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.chronik.queues.partition.ranges.OffsetRange;
+import io.chronik.queues.partition.scan.DueForms;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,7 +18,11 @@ class StateExtensionTest {
             3,
             2,
             List.of(new StoredSchedule(
-                    new DelayRule("d", 9, true), true, 300, 4, List.of(new StoredSchedule.Region(5, 8, 2, 7)))),
+                    new DelayRule("d", 9, DueForms.STRICT, true),
+                    true,
+                    300,
+                    4,
+                    List.of(new StoredSchedule.Region(5, 8, 2, 7)))),
             List.of(new OffsetRange(10, 19), new OffsetRange(22, 22)),
             List.of(new ListedRange(10, 19, 1, 6, false)),
             List.of(new StoredBacklog(-1, 20, 30, 4)));

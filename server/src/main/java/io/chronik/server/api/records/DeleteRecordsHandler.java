@@ -9,10 +9,11 @@ import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.AsyncResponses;
 import io.chronik.server.api.ErrorMapping;
+import io.chronik.server.holds.HoldSource;
+import io.chronik.server.holds.Holds;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.RemoteStorage;
-import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,19 +37,15 @@ import org.jspecify.annotations.Nullable;
 public final class DeleteRecordsHandler implements ApiHandler {
     private final PartitionLookup lookup;
     private final TopicSettingsSource settings;
-    private final RemovalGuard guard;
+    private final Holds holds;
     private final RemoteStorage remote;
     private final Executor workers;
 
     public DeleteRecordsHandler(
-            PartitionLookup lookup,
-            TopicSettingsSource settings,
-            RemovalGuard guard,
-            RemoteStorage remote,
-            Executor workers) {
+            PartitionLookup lookup, TopicSettingsSource settings, Holds holds, RemoteStorage remote, Executor workers) {
         this.lookup = lookup;
         this.settings = settings;
-        this.guard = guard;
+        this.holds = holds;
         this.remote = remote;
         this.workers = workers;
     }
@@ -93,7 +90,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
                 CompletableFuture<Void> done = new CompletableFuture<>();
                 long highWatermark = replica.view().highWatermark();
                 long endOffset = requested.offset() == -1 ? highWatermark : Math.min(requested.offset(), highWatermark);
-                var watched = guard.beforeRemoval(replica, endOffset, RemovalGuard.Cause.DELETE_RECORDS);
+                var watched = holds.beforeRemoval(replica, endOffset, HoldSource.Cause.DELETE_RECORDS);
                 var _ = watched.thenAcceptAsync(
                         afterwards -> replica.lane().execute(() -> {
                             switch (replica.deleteRecordsBefore(requested.offset())) {

@@ -27,11 +27,11 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
+import io.chronik.server.holds.NoHolds;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.RequestCorpus.Sample;
 import io.chronik.server.partitions.RemoteStorage;
-import io.chronik.server.partitions.RemovalGuard;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -229,7 +229,7 @@ class FailingWorkTest {
         apis.add(
                 ApiKeys.DELETE_RECORDS,
                 new DeleteRecordsHandler(
-                        lookup, new NoSettings(), RemovalGuard.NONE, RemoteStorage.NONE, this::runElsewhere));
+                        lookup, new NoSettings(), NoHolds.create(), RemoteStorage.NONE, this::runElsewhere));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(

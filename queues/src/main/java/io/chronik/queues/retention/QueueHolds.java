@@ -1,0 +1,219 @@
+package io.chronik.queues.retention;
+
+import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.TopicImage;
+import io.chronik.queues.deadletter.Turns;
+import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.queues.state.StateStore;
+import io.chronik.replication.Partition;
+import io.chronik.replication.WallClock;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.holds.HoldSource;
+import io.chronik.server.holds.Holds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.server.share.SharePartitionKey;
+
+/// Finds what share groups need of a partition, from their stored state, the redrive ledger and the log. It keeps
+/// nothing in memory, so any replica gets the same result at any time. Thread-safe; it has no thread of its own.
+public final class QueueHolds implements HoldSource {
+    public static final String NAME = "share groups";
+
+    /// Each has the states of its groups in memory.
+    private static final int CONCURRENT_PARTITIONS = 8;
+
+    private static final long PREVIEW_BYTES = 1 << 20;
+
+    /// @param firstRedriven for each dead-letter partition, the first offset that was redriven and is not
+    ///     finished, or `Long.MAX_VALUE`
+    /// @param readers may block on the disk
+    public record Ports(
+            Supplier<ClusterImage> image,
+            Supplier<QueueUses> uses,
+            StateStore states,
+            Supplier<CompletableFuture<ToLongFunction<TopicIdPartition>>> firstRedriven,
+            WallClock clock,
+            Lane lane,
+            Executor readers) {}
+
+    private record Search(Partition partition, Deletion wanted, long maxBytes, long nowMs) {}
+
+    private final Ports ports;
+    private final Turns searches;
+    private final Turns previews;
+    private final RemovedJobs removed;
+
+    public QueueHolds(Ports ports) {
+        this.ports = ports;
+        this.searches = new Turns(ports.lane, CONCURRENT_PARTITIONS);
+        this.previews = new Turns(ports.lane, CONCURRENT_PARTITIONS);
+        this.removed = new RemovedJobs(ports.clock, ports.lane, ports.readers);
+    }
+
+    public RetentionReport report() {
+        return removed.report();
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        return find(new Search(partition, wanted, Long.MAX_VALUE, ports.clock.retentionNowMs()), searches);
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+        return find(new Search(partition, wanted, PREVIEW_BYTES, ports.clock.retentionNowMs()), previews);
+    }
+
+    /// A leader of an earlier release would let records expire that are only in the object store.
+    @Override
+    public boolean needsLocalLog() {
+        return !ports.uses.get().isEmpty()
+                && MetadataVersions.finalized(ports.image.get()) < MetadataVersions.FAULT_TOLERANCE;
+    }
+
+    /// Only the leader counts, so that a removal is reported once.
+    @Override
+    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+        List<QueueUses.Group> groups = ports.uses.get().delayGroups();
+        if (groups.isEmpty()
+                || !partition.view().leading()
+                || InternalTopics.contains(partition.id().topic()))
+            return HoldSource.super.beforeRemoval(partition, endOffset, cause);
+        List<CompletableFuture<KeepRule.Delayed>> rules = groups.stream()
+                .map(group -> peek(group, partition.id(), endOffset)
+                        .exceptionally(_ -> new StateStore.Peek.StartOnly(0))
+                        .thenApply(peek -> ruleOf(group, peek)))
+                .toList();
+        return CompletableFuture.allOf(rules.toArray(CompletableFuture[]::new))
+                .thenCompose(_ -> removed.watch(
+                        partition,
+                        endOffset,
+                        cause,
+                        rules.stream().map(CompletableFuture::resultNow).toList()));
+    }
+
+    private CompletableFuture<List<Hold>> find(Search search, Turns turns) {
+        String topic = search.partition.id().topic();
+        if (InternalTopics.contains(topic) || !HoldKind.DELAYED_JOBS.binds(search.wanted.deleter()))
+            return NOTHING_HELD;
+        // Groups, their state and their settings may not be back yet.
+        if (ports.image.get().tiers().restores().isUnfinished())
+            return CompletableFuture.completedFuture(List.of(Hold.unknown(NAME)));
+        QueueUses uses = ports.uses.get();
+        if (uses.isEmpty()) return NOTHING_HELD;
+        return turns.run(() -> {
+            List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
+            for (QueueUses.Group group : uses.groups())
+                parts.add(peek(group, search.partition.id(), search.wanted.endOffset())
+                        .thenCompose(peek -> ofGroup(search, group, peek)));
+            if (uses.deadLetterTopics().contains(topic)) {
+                parts.add(scan(
+                        search,
+                        new KeepRule.RecentLetters(
+                                search.wanted.agedOffset(), search.wanted.retentionMs(), search.nowMs)));
+                parts.add(redrivenLetters(search, uses.delayGroups()));
+            }
+            return Holds.allOf(parts);
+        });
+    }
+
+    /// A partition that was added to a topic of the group has no state at first, and is unread.
+    private CompletableFuture<StateStore.Peek> peek(QueueUses.Group group, TopicIdPartition id, long endOffset) {
+        if (ports.image.get().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME).isEmpty())
+            return CompletableFuture.completedFuture(new StateStore.Peek.Absent());
+        return ports.states
+                .peek(SharePartitionKey.getInstance(group.id(), id.topicId(), id.partition()), endOffset)
+                .thenCompose(peek -> {
+                    if (!(peek instanceof StateStore.Peek.Absent)
+                            || id.partition() == 0
+                            || group.dueHeader().isEmpty()) return CompletableFuture.completedFuture(peek);
+                    return peek(group, new TopicIdPartition(id.topicId(), 0, id.topic()), 0)
+                            .thenApply(first -> first instanceof StateStore.Peek.Absent
+                                    ? first
+                                    : new StateStore.Peek.Found(StoredState.startingAt(0)));
+                });
+    }
+
+    private static KeepRule.Delayed ruleOf(QueueUses.Group group, StateStore.Peek peek) {
+        StoredState state = switch (peek) {
+            case StateStore.Peek.Found(StoredState found) -> found;
+            case StateStore.Peek.StartOnly(long startOffset) -> StoredState.startingAt(startOffset);
+            case StateStore.Peek.Absent _ -> StoredState.startingAt(Long.MAX_VALUE);
+        };
+        return new KeepRule.Delayed(new StoredJobs(group.id(), state), group.dueHeader());
+    }
+
+    private CompletableFuture<List<Hold>> ofGroup(Search search, QueueUses.Group group, StateStore.Peek peek) {
+        return switch (peek) {
+            case StateStore.Peek.Absent _ -> NOTHING_HELD;
+            case StateStore.Peek.StartOnly(long startOffset) ->
+                CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.UNKNOWN, NAME, Math.max(0, startOffset))));
+            case StateStore.Peek.Found _ -> {
+                KeepRule.Delayed rule = ruleOf(group, peek);
+                yield Holds.allOf(List.of(
+                        CompletableFuture.supplyAsync(
+                                () -> rule.jobs().holds(search.wanted.fromOffset(), search.nowMs), ports.readers),
+                        scan(search, rule),
+                        redrivenOriginals(group)));
+            }
+        };
+    }
+
+    private CompletableFuture<List<Hold>> redrivenLetters(Search search, List<QueueUses.Group> delayGroups) {
+        return ports.firstRedriven.get().thenCompose(firsts -> {
+            long fromOffset = firsts.applyAsLong(search.partition.id());
+            return Holds.allOf(List.of(
+                    CompletableFuture.completedFuture(
+                            List.of(Hold.from(HoldKind.REDRIVEN_JOBS, "redrive", fromOffset))),
+                    delayGroups.isEmpty()
+                            ? NOTHING_HELD
+                            : scan(search, new KeepRule.DelayedLetters(fromOffset, delayGroups, search.nowMs))));
+        });
+    }
+
+    /// A redriven dead letter without a copy may stand for any record of its source partition.
+    private CompletableFuture<List<Hold>> redrivenOriginals(QueueUses.Group group) {
+        TopicImage letters = ports.image.get().topic(group.deadLetterTopic()).orElse(null);
+        if (group.copiesRecords() || letters == null) return NOTHING_HELD;
+        return ports.firstRedriven
+                .get()
+                .thenApply(firsts -> IntStream.range(0, letters.partitions().size())
+                                .anyMatch(index ->
+                                        firsts.applyAsLong(new TopicIdPartition(letters.id(), index, letters.name()))
+                                                != Long.MAX_VALUE)
+                        ? List.of(Hold.from(HoldKind.REDRIVEN_JOBS, group.id(), 0))
+                        : List.of());
+    }
+
+    /// The first hold that is within its deadline, and the first before it that is not.
+    private CompletableFuture<List<Hold>> scan(Search search, KeepRule rule) {
+        List<Hold> found = new ArrayList<>();
+        var range = new LogScan.Range(
+                Math.max(search.wanted.fromOffset(), rule.fromOffset()), search.wanted.endOffset(), search.maxBytes);
+        return LogScan.run(search.partition, range, ports.readers, record -> {
+                    Hold hold = rule.holdOf(record).orElse(null);
+                    if (hold == null) return true;
+                    boolean isOverdue = hold.untilMs() < search.nowMs;
+                    if (!isOverdue || found.isEmpty()) found.add(hold);
+                    return isOverdue;
+                })
+                .thenApply(_ -> found);
+    }
+}

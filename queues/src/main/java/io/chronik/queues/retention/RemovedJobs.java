@@ -1,0 +1,89 @@
+package io.chronik.queues.retention;
+
+import io.chronik.base.Lane;
+import io.chronik.replication.Partition;
+import io.chronik.replication.WallClock;
+import io.chronik.server.holds.HoldSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.Record;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Counts the jobs that are not due before and after a removal, and reports the difference. Thread-safe.
+final class RemovedJobs {
+    private static final Logger LOG = LoggerFactory.getLogger(RemovedJobs.class);
+
+    /// DeleteRecords waits for the count, and may be needed urgently.
+    private static final long MAX_COUNTED_BYTES = 512L << 20;
+
+    private static final long STORE_PATIENCE_MS = 3_000;
+
+    /// @param endOffset where the scan ended
+    private record Count(long records, long endOffset) {}
+
+    private final WallClock clock;
+    private final Lane lane;
+    private final Executor readers;
+    private final RetentionReport report;
+
+    RemovedJobs(WallClock clock, Lane lane, Executor readers) {
+        this.lane = lane;
+        this.clock = clock;
+        this.readers = readers;
+        this.report = new RetentionReport(clock::nowMs);
+    }
+
+    RetentionReport report() {
+        return report;
+    }
+
+    /// See [HoldSource#beforeRemoval].
+    CompletableFuture<Runnable> watch(
+            Partition partition, long endOffset, HoldSource.Cause cause, List<KeepRule.Delayed> rules) {
+        long nowMs = clock.nowMs();
+        Predicate<Record> isNotDue =
+                record -> rules.stream().anyMatch(rule -> rule.jobs().dueMs(record, rule.header()) > nowMs);
+        long fromOffset = rules.stream().mapToLong(KeepRule::fromOffset).min().orElseThrow();
+        long maxBytes = cause == HoldSource.Cause.COMPACTION ? Long.MAX_VALUE : MAX_COUNTED_BYTES;
+        CompletableFuture<Count> counted =
+                count(partition, new LogScan.Range(fromOffset, endOffset, maxBytes), isNotDue);
+        if (fromOffset < partition.view().log().startOffset()
+                && partition.view().remote().isServed())
+            lane.after(STORE_PATIENCE_MS, () -> counted.completeExceptionally(Errors.REQUEST_TIMED_OUT.exception()));
+        return counted.handle((before, failure) -> () -> {
+            if (failure != null) onFailed(partition, failure);
+            if (failure != null || before.records == 0) return;
+            var _ = count(partition, new LogScan.Range(fromOffset, before.endOffset, Long.MAX_VALUE), isNotDue)
+                    .whenComplete((after, failedAgain) -> {
+                        if (failedAgain != null) onFailed(partition, failedAgain);
+                        else
+                            report.onRemoved(
+                                    partition.id().topicPartition(),
+                                    before.records - after.records,
+                                    before.endOffset >= endOffset,
+                                    cause);
+                    });
+        });
+    }
+
+    private CompletableFuture<Count> count(Partition partition, LogScan.Range range, Predicate<Record> counts) {
+        AtomicLong count = new AtomicLong();
+        return LogScan.run(partition, range, readers, record -> {
+                    if (counts.test(record)) count.incrementAndGet();
+                    return true;
+                })
+                .thenApply(reached -> new Count(count.get(), reached));
+    }
+
+    private static void onFailed(Partition partition, Throwable failure) {
+        LOG.atWarn()
+                .setCause(failure)
+                .addKeyValue("partition", partition.id())
+                .log("cannot count the delayed records among those that are removed");
+    }
+}

@@ -1,0 +1,41 @@
+package io.chronik.server.holds;
+
+import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// A feature that needs records. It derives its holds from durable state, so that they are the same after a
+/// restart, an election or a restore. Thread-safe; no method blocks.
+public interface HoldSource {
+    CompletableFuture<List<Hold>> NOTHING_HELD = CompletableFuture.completedFuture(List.of());
+
+    /// The holder of the unknown hold that a failure of this source counts as.
+    String name();
+
+    /// The holds on the records of `wanted`. Those behind one that is within its deadline may be left out.
+    /// Followers ask too, because each replica compacts its own log.
+    CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted);
+
+    /// Like [#holds], for display. It has no effects, and may leave out what takes long to find.
+    default CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+        return holds(partition, wanted);
+    }
+
+    /// Whether held records must stay in the local log, even if they are in the object store.
+    default boolean needsLocalLog() {
+        return false;
+    }
+
+    /// Records below `endOffset` are about to be removed, whatever holds them. The caller waits for the future,
+    /// which never fails, and runs its result afterwards.
+    default CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+        return CompletableFuture.completedFuture(() -> {});
+    }
+
+    enum Cause {
+        DELETE_RECORDS,
+        COMPACTION
+    }
+}

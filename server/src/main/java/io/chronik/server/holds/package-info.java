@@ -1,0 +1,6 @@
+/// The registry in which features say what they still need, and which deleters ask first (ADR 0126). Start at
+/// [io.chronik.server.holds.Holds].
+@NullMarked
+package io.chronik.server.holds;
+
+import org.jspecify.annotations.NullMarked;

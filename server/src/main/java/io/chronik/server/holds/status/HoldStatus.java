@@ -1,0 +1,44 @@
+package io.chronik.server.holds.status;
+
+import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.holds.HoldReport;
+import io.chronik.server.metrics.MetricFamilies;
+import java.util.EnumMap;
+import java.util.Map;
+
+/// Connects the report of holds to a node.
+public final class HoldStatus {
+    private HoldStatus() {}
+
+    /// Call in the install phase.
+    public static void install(ClusterContext cluster) {
+        HoldReport report = cluster.replicas().holds().report();
+        cluster.node().health().add(() -> report.findings(cluster.node().clock().retentionNowMs()));
+        cluster.node().metrics().register(families -> collect(families, report));
+        Extensions.serve(cluster, HoldsRequest.TAG, () -> new HoldsService(cluster));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        HoldsService.PEER_TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> new HoldsService(cluster).respondToPeer(request))));
+    }
+
+    private static void collect(MetricFamilies families, HoldReport report) {
+        var held = families.gauge(
+                "chronik_held_bytes",
+                "Bytes that retention or compaction has had to leave, by the kind of the oldest hold.",
+                "kind");
+        var yielded = families.counter(
+                "chronik_holds_yielded", "Holds that have given way to their time limit or to a full disk.", "kind");
+        Map<HoldKind, Long> sizes = new EnumMap<>(HoldKind.class);
+        for (HoldReport.Stop stop : report.stops())
+            sizes.merge(stop.clearance().holding().getFirst().kind(), stop.sizeBytes(), Long::sum);
+        for (HoldKind kind : HoldKind.values()) {
+            held.add(sizes.getOrDefault(kind, 0L), kind.label());
+            yielded.add(report.yieldedCount(kind), kind.label());
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.chronik.server.holds.status;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.admin.holds.TopicHolds;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// Collects the holds on a topic from its leaders. It needs DESCRIBE on the topic, and names only the groups that
+/// the caller may describe. Stateless.
+record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsRequest, TopicHolds> {
+    static final int PEER_TAG = 30_162;
+
+    private static final int TIMEOUT_MS = 3_000;
+    private static final Extension<HoldsRequest, TopicHolds> OF_NODE =
+            new Extension<>(PEER_TAG, "holds", HoldsRequest.class, TopicHolds.class);
+
+    @Override
+    public Extension<HoldsRequest, TopicHolds> extension() {
+        return HoldsRequest.extension();
+    }
+
+    @Override
+    public void authorize(HoldsRequest request, ClientPermissions permissions) {
+        ExtensionService.require(
+                permissions,
+                Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE).on(request.topic()));
+    }
+
+    @Override
+    public TopicHolds handle(HoldsRequest request, ClientPermissions permissions) {
+        TopicImage topic = topicOf(request);
+        var responses = topic.partitions().stream()
+                .filter(PartitionImage::hasLeader)
+                .map(PartitionImage::leader)
+                .filter(leader -> leader != cluster.nodeId())
+                .distinct()
+                .map(leader -> ask(leader, request))
+                .toList();
+        TopicHolds own = new LedHolds(cluster.replicas()).of(topic);
+        List<TopicHolds.HeldRecords> held = new ArrayList<>(own.holds());
+        List<Integer> silent = new ArrayList<>(own.silentPartitions());
+        responses.forEach(response -> response.join().ifPresent(other -> {
+            held.addAll(other.holds());
+            silent.retainAll(Set.copyOf(other.silentPartitions()));
+        }));
+        held.sort(Comparator.comparingInt(TopicHolds.HeldRecords::partition));
+        held.replaceAll(hold -> mayKnowHolder(hold, permissions) ? hold : hold.withoutHolder());
+        return new TopicHolds(held, silent);
+    }
+
+    void respondToPeer(ClientRequest request) {
+        Extensions.respond(request, OF_NODE, asked -> new LedHolds(cluster.replicas()).of(topicOf(asked)));
+    }
+
+    private static boolean mayKnowHolder(TopicHolds.HeldRecords hold, ClientPermissions permissions) {
+        return Stream.of(HoldKind.values())
+                        .anyMatch(kind -> !kind.isOfGroup() && kind.label().equals(hold.kind()))
+                || permissions.isAllowed(
+                        Permission.of(ResourceType.GROUP, AclOperation.DESCRIBE).on(hold.holder()));
+    }
+
+    private TopicImage topicOf(HoldsRequest request) {
+        return cluster.metadata()
+                .image()
+                .topic(request.topic())
+                .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
+    }
+
+    /// Empty if the node does not respond, or runs an earlier release.
+    private CompletableFuture<Optional<TopicHolds>> ask(int nodeId, HoldsRequest request) {
+        return Extensions.ask(cluster.peers().to(nodeId, PeerNetwork.Purpose.HOLDS), OF_NODE, request, TIMEOUT_MS)
+                .exceptionally(_ -> Optional.empty());
+    }
+
+    @Override
+    public List<AdminChange> changes(HoldsRequest request, short errorCode) {
+        return List.of();
+    }
+}

@@ -1,0 +1,34 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.holds.HoldSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/// Holds the records that are not in the backup yet, and has them uploaded early when a deleter waits for them.
+record PendingUploads(Copier copier, BooleanSupplier backsUp) implements HoldSource {
+    static Hold of(PartitionView view) {
+        return Hold.from(HoldKind.PENDING_UPLOAD, "backup", view.remote().endOffset());
+    }
+
+    @Override
+    public String name() {
+        return "uploads";
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        if (backsUp.getAsBoolean() && of(partition.view()).binds(wanted)) copier.hurry(partition, wanted.endOffset());
+        return preview(partition, wanted);
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+        return backsUp.getAsBoolean() ? CompletableFuture.completedFuture(List.of(of(partition.view()))) : NOTHING_HELD;
+    }
+}
