@@ -70,6 +70,12 @@ public final class SqlFeature implements Feature {
         guard().onDisabled(processes::close);
         Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(guardedQueries()));
         Extensions.serve(context, TimeLimits.TAG, () -> new TimeLimitService(context));
+        QueryHolds holds = new QueryHolds(context, queries);
+        context.replicas().holds().register(holds);
+        context.apis()
+                .addInterBrokerExtension(
+                        QueryHolds.PEER_TAG,
+                        request -> request.offLoop(request.guarded(() -> holds.respondToPeer(request))));
         copies.install(context);
     }
 

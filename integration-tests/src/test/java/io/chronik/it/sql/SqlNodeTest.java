@@ -6,6 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.admin.holds.TopicHolds;
 import io.chronik.admin.sql.SqlClient;
 import io.chronik.admin.sql.SqlError.Kind;
 import io.chronik.admin.sql.SqlQuery;
@@ -20,11 +23,15 @@ import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -142,6 +149,39 @@ class SqlNodeTest {
 
         assertThat(node.query(COUNT).rows()).containsExactly("3");
         assertThat(Arrays.hashCode(Files.readAllBytes(library))).isEqualTo(intact);
+    }
+
+    @Test
+    void retentionWaitsForARunningQuery() {
+        TopicPartition partition = new TopicPartition("expiring", 0);
+        try (Admin admin = Clients.admin(node.process());
+                var producer = Clients.producer(node.process());
+                SqlClient client = new SqlClient(node.client());
+                ExtensionClient holds = new ExtensionClient(node.client())) {
+            // Given
+            Clients.get(producer.send(new ProducerRecord<>("expiring", "{\"n\":1}")));
+            SqlClient.Result running = started(client, "SELECT sum(n + i) FROM expiring, range(1000000000000) AS t(i)");
+            Supplier<List<TopicHolds.HeldRecords>> held =
+                    () -> holds.send(HoldsRequest.extension(), new HoldsRequest("expiring"))
+                            .holds();
+            eventually(() -> assertThat(held.get()).isNotEmpty());
+
+            // When
+            Clients.get(admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.TOPIC, "expiring"),
+                            List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "1"), AlterConfigOp.OpType.SET))))
+                    .all());
+
+            // Then
+            eventually(() -> assertThat(held.get())
+                    .singleElement()
+                    .matches(hold -> hold.kind().equals("query") && hold.expiredBytes() > 0));
+            running.close();
+            eventually(() -> assertThat(Clients.get(admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
+                                    .partitionResult(partition))
+                            .offset())
+                    .isOne());
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.chronik.sql.node;
 import io.chronik.admin.sql.SqlError;
 import io.chronik.admin.sql.SqlQuery;
 import io.chronik.admin.sql.SqlStats;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.Caller;
 import io.chronik.server.authorization.Permission;
@@ -17,10 +18,16 @@ import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
@@ -38,6 +45,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private static final String NAME = "chronik-sql";
 
     private static final int MAX_LOGGED_CHARS = 4_000;
+    private static final Pattern TOPIC_NAME = Pattern.compile("[\\w.-]+");
     private static final SqlError SHUTTING_DOWN = new SqlError(SqlError.Kind.UNAVAILABLE, "the node is shutting down");
 
     /// The messages of other errors can quote records, which do not belong in the log.
@@ -56,6 +64,9 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private final Set<PageSlot> admitted = new HashSet<>();
 
     private boolean isClosed;
+
+    /// The queries that have a child, each with the readable topics that its text seems to name.
+    private final Map<PageSlot, List<String>> reading = new ConcurrentHashMap<>();
 
     public NodeQueries(ClusterContext cluster, EngineProcesses processes) {
         this.cluster = cluster;
@@ -120,6 +131,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
 
     private synchronized void forget(PageSlot slot) {
         admitted.remove(slot);
+        reading.remove(slot);
     }
 
     private void run(Caller caller, SqlQuery query, PageSlot slot, ChildPool.Turn turn) {
@@ -135,9 +147,11 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                                 "text",
                                 text.length() > MAX_LOGGED_CHARS ? text.substring(0, MAX_LOGGED_CHARS) + "..." : text));
         String clientId = caller.clientId().isEmpty() ? NAME : caller.clientId();
-        Optional<SqlError> error = run.run(
-                turn,
-                limits -> new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits));
+        Optional<SqlError> error = run.run(turn, limits -> {
+            reading.put(slot, namedTopics(caller, text));
+            return new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits);
+        });
+        reading.remove(slot);
         SqlStats stats = slot.stats();
         metrics.onEnded(error, stats);
         AdminChange ended = event("SQL query ended", id)
@@ -153,6 +167,32 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                         .map(each -> ended.with("reason", each.message()))
                         .orElse(ended));
         run.awaitReader();
+    }
+
+    private List<String> namedTopics(Caller caller, String text) {
+        ClusterImage image = cluster.metadata().image();
+        return TOPIC_NAME
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> image.topic(word).isPresent())
+                .distinct()
+                .filter(topic -> cluster.security()
+                        .permissionsOf(caller)
+                        .isAllowed(Permission.of(ResourceType.TOPIC, AclOperation.READ)
+                                .on(topic)))
+                .toList();
+    }
+
+    /// The topics that running queries read. A child reports one only after it has fixed its offsets, so the names
+    /// in the text count too.
+    public List<String> readTopics() {
+        return reading.entrySet().stream()
+                .flatMap(query -> Stream.concat(
+                        query.getValue().stream(),
+                        query.getKey().stats().topics().stream().map(SqlStats.Topic::name)))
+                .distinct()
+                .toList();
     }
 
     private static AdminChange event(String what, long id) {

@@ -1,0 +1,91 @@
+package io.chronik.sql;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.base.Lazy;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.holds.HoldSource;
+import io.chronik.server.holds.Holds;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.sql.node.NodeQueries;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// Holds the topics that a query is reading on any node, so that it does not fail halfway. A query ends with its
+/// node, so a node that does not respond holds nothing. Thread-safe.
+final class QueryHolds implements HoldSource {
+    static final int PEER_TAG = 30_163;
+
+    private static final int TIMEOUT_MS = 1_000;
+
+    record ListReadTopics() {}
+
+    record ReadTopics(List<String> names) {}
+
+    private final ClusterContext cluster;
+    private final Lazy<NodeQueries> queries;
+
+    /// By node. The partitions of one check share the request that is in flight.
+    private final Map<Integer, CompletableFuture<List<String>>> asked = new HashMap<>();
+
+    QueryHolds(ClusterContext cluster, Lazy<NodeQueries> queries) {
+        this.cluster = cluster;
+        this.queries = queries;
+    }
+
+    @Override
+    public String name() {
+        return "SQL queries";
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        String topic = partition.id().topic();
+        if (!HoldKind.QUERY.binds(wanted.deleter()) || !partition.view().leading() || InternalTopics.contains(topic))
+            return NOTHING_HELD;
+        return Holds.allOf(cluster.metadata().image().nodes().values().stream()
+                .filter(node -> !node.fenced())
+                .map(node -> topicsOf(node.id())
+                        .<List<Hold>>thenApply(names -> names.contains(topic)
+                                ? List.of(Hold.from(HoldKind.QUERY, "node " + node.id(), 0))
+                                : List.of()))
+                .toList());
+    }
+
+    void respondToPeer(ClientRequest request) {
+        Extensions.respond(request, extension(), _ -> new ReadTopics(ownTopics()));
+    }
+
+    private List<String> ownTopics() {
+        return cluster.node().guard().isDisabled() || queries.ifBuilt().isEmpty()
+                ? List.of()
+                : queries.get().readTopics();
+    }
+
+    private synchronized CompletableFuture<List<String>> topicsOf(int nodeId) {
+        if (nodeId == cluster.nodeId()) return CompletableFuture.completedFuture(ownTopics());
+        return asked.compute(nodeId, (_, last) -> last == null || last.isDone() ? ask(nodeId) : last);
+    }
+
+    private CompletableFuture<List<String>> ask(int nodeId) {
+        return Extensions.ask(
+                        cluster.peers().to(nodeId, PeerNetwork.Purpose.QUERY_HOLDS),
+                        extension(),
+                        new ListReadTopics(),
+                        TIMEOUT_MS)
+                .thenApply(read -> read.map(ReadTopics::names).orElse(List.of()))
+                .exceptionally(_ -> List.of());
+    }
+
+    private static Extension<ListReadTopics, ReadTopics> extension() {
+        return new Extension<>(PEER_TAG, "holds", ListReadTopics.class, ReadTopics.class);
+    }
+}
