@@ -77,7 +77,7 @@ final class TopicDescribe extends ClientCommand {
                 failed = true;
             }
         }
-        print(found);
+        print(output.isJson() || sections().partitions() ? HoldLookup.withHolds(found, connection, output) : found);
         return failed ? 1 : 0;
     }
 

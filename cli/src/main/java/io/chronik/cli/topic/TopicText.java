@@ -1,9 +1,12 @@
 package io.chronik.cli.topic;
 
+import io.chronik.admin.balancing.ByteSize;
 import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.admin.holds.TopicHolds;
 import io.chronik.cli.output.Table;
 import io.chronik.cli.storage.StorageTables;
 import java.io.PrintWriter;
+import java.time.Instant;
 
 /// The text output of `chronik topic describe`.
 final class TopicText {
@@ -46,7 +49,29 @@ final class TopicText {
                 StorageTables.partitions(storage).print(out);
                 out.println();
             });
+            topic.held().ifPresent(held -> print(held, out));
         }
+    }
+
+    private static void print(TopicHolds held, PrintWriter out) {
+        heading(out, "HOLDS");
+        Table table = new Table("PARTITION", "HELD-FOR", "HOLDER", "FROM-OFFSET", "SIZE", "EXPIRED", "UNTIL");
+        for (TopicHolds.HeldRecords hold : held.holds()) {
+            table.row(
+                    hold.partition(),
+                    hold.kind(),
+                    hold.holder().isEmpty() ? "-" : hold.holder(),
+                    hold.fromOffset(),
+                    ByteSize.text(hold.sizeBytes()),
+                    ByteSize.text(hold.expiredBytes()),
+                    hold.untilMs()
+                            .map(ms -> Instant.ofEpochSecond(ms / 1_000).toString())
+                            .orElse("-"));
+        }
+        table.print(out);
+        if (!held.silentPartitions().isEmpty())
+            out.println("No leader has reported the holds of partitions " + held.silentPartitions() + ".");
+        out.println();
     }
 
     private static void heading(PrintWriter out, String name) {

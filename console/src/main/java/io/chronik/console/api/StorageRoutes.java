@@ -5,6 +5,8 @@ import static io.chronik.server.http.AccessLevel.READ;
 import io.chronik.admin.Failure;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.admin.holds.TopicHolds;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.StorageStatus;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
-/// The object store: tiered topics, the backup, and the report of a restore.
+/// The object store: tiered topics, the backup, and the report of a restore. Also the holds on a topic.
 public record StorageRoutes(ClientPool clients) {
     /// `backup` is absent if the cluster is not backed up.
     private record BackupView(Optional<BackupStatus> backup) {}
@@ -34,6 +36,18 @@ public record StorageRoutes(ClientPool clients) {
                                         call,
                                         RestoreRequest.extension(),
                                         new RestoreRequest.DescribeRestore(Optional.empty()))),
+                Route.get(
+                                "/v1/topics/{topic}/holds",
+                                READ,
+                                "Returns what keeps the topic's records from being deleted.")
+                        .with(TopicRoutes.TOPIC)
+                        .json(
+                                TopicHolds.class,
+                                call -> clients.send(
+                                        call,
+                                        HoldsRequest.extension(),
+                                        new HoldsRequest(TopicRoutes.named(clients.admin(call), call)
+                                                .name()))),
                 Route.get(
                                 "/v1/topics/{topic}/storage",
                                 READ,

@@ -13,6 +13,7 @@ import { GroupTables } from "./queue-parts.js";
 import { Settings } from "./settings.js";
 import { PartitionTiers, useTopicStorage } from "./storage-parts.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
+import { TopicHolds } from "./topic-holds.js";
 import { TopicSearch } from "./topic-search.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
 
@@ -48,6 +49,7 @@ const Partitions = ({ name, query, session, size, storage, topic: { partitions, 
       size && ["Size", ({ partition }) => bytes(size.partitionBytes[partition]), "number"],
     ]),
     storage && PartitionTiers(pageOf(storage.partitions, query)),
+    TopicHolds({ name, partitions: pageOf(partitions, query) }),
     Pager(partitions.length, query),
     Row(Opener("Add partitions", "grow", null, needs(session, "ALTER", may))),
     Command(chronik("topic describe", name)),
