@@ -1,6 +1,9 @@
 package io.chronik.objectstore;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /// A bucket or directory under one URL. Keys are relative to that URL, and their parts are separated by `/`.
@@ -21,8 +24,45 @@ public interface ObjectStore extends AutoCloseable {
     /// soon as it has arrived, once and in order.
     CompletableFuture<Void> read(String key, long position, int[] partSizes, PartSink sink);
 
-    /// Up to 1,000 objects whose keys start with `prefix` and sort after `afterKey`, in the order of their keys.
-    CompletableFuture<Listing> list(String prefix, String afterKey);
+    /// Like [#get], for an object that need not exist. Amazon S3 denies access to a missing object if the policy
+    /// allows listings only of some prefixes, so a listing decides in that case.
+    default CompletableFuture<Optional<byte[]>> find(String key) {
+        return get(key).thenApply(Optional::of)
+                .exceptionallyCompose(failure -> isMissing(key, failure)
+                        .thenCompose(isMissing -> isMissing
+                                ? CompletableFuture.completedFuture(Optional.<byte[]>empty())
+                                : CompletableFuture.failedFuture(failure)));
+    }
+
+    private CompletableFuture<Boolean> isMissing(String key, Throwable failure) {
+        StoreFailure.Kind kind =
+                StoreFailure.in(failure).map(StoreFailure::kind).orElse(null);
+        if (kind != StoreFailure.Kind.ACCESS_DENIED)
+            return CompletableFuture.completedFuture(kind == StoreFailure.Kind.NO_SUCH_OBJECT);
+        return listAll(key)
+                .handle((entries, unlisted) -> unlisted == null
+                        && entries.stream().noneMatch(entry -> entry.key().equals(key)));
+    }
+
+    /// Up to 1,000 objects whose keys start with `prefix`. Neither the entries nor the pages are in any order.
+    ///
+    /// @param continuation empty for the first page, and otherwise [Listing#next] of the previous one
+    CompletableFuture<Listing> list(String prefix, String continuation);
+
+    /// All pages of a listing, sorted by key.
+    default CompletableFuture<List<Entry>> listAll(String prefix) {
+        return listRest(prefix, "", new TreeMap<>());
+    }
+
+    private CompletableFuture<List<Entry>> listRest(
+            String prefix, String continuation, SortedMap<String, Entry> found) {
+        return list(prefix, continuation).thenCompose(page -> {
+            page.entries().forEach(entry -> found.put(entry.key(), entry));
+            return page.hasMore()
+                    ? listRest(prefix, page.next(), found)
+                    : CompletableFuture.completedFuture(List.copyOf(found.values()));
+        });
+    }
 
     /// Succeeds also if there is no such object.
     CompletableFuture<Void> delete(String key);
@@ -42,7 +82,13 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
-    record Entry(String key, long sizeBytes) {}
+    /// @param modifiedMs by the store's clock, and comparable only with that of another entry; -1 if unknown
+    record Entry(String key, long sizeBytes, long modifiedMs) {}
 
-    record Listing(List<Entry> entries, boolean hasMore) {}
+    /// @param next an opaque token for the next page; empty on the last
+    record Listing(List<Entry> entries, String next) {
+        public boolean hasMore() {
+            return !next.isEmpty();
+        }
+    }
 }

@@ -130,8 +130,8 @@ public final class StoreMeter {
         }
 
         @Override
-        public CompletableFuture<Listing> list(String prefix, String afterKey) {
-            return count(Operation.LIST, store.list(prefix, afterKey), _ -> 0);
+        public CompletableFuture<Listing> list(String prefix, String continuation) {
+            return count(Operation.LIST, store.list(prefix, continuation), _ -> 0);
         }
 
         @Override

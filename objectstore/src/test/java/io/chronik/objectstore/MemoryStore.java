@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -138,15 +140,21 @@ public final class MemoryStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<Listing> list(String prefix, String afterKey) {
-        return call(Operation.LIST, prefix, () -> {
-            List<Entry> found = objects.tailMap(afterKey, false).entrySet().stream()
-                    .filter(object -> object.getKey().startsWith(prefix))
-                    .limit(1001)
-                    .map(object -> new Entry(object.getKey(), object.getValue().length))
-                    .toList();
-            return new Listing(found.subList(0, Math.min(1000, found.size())), found.size() > 1000);
+    public CompletableFuture<Listing> list(String prefix, String continuation) {
+        return call(Operation.LIST, prefix, () -> shuffledPage(objects, prefix, continuation, 1000));
+    }
+
+    /// A page of a listing that is as unordered as that of a directory bucket.
+    public static Listing shuffledPage(Map<String, byte[]> objects, String prefix, String continuation, int size) {
+        NavigableMap<String, Entry> byToken = new TreeMap<>();
+        objects.forEach((key, bytes) -> {
+            if (key.startsWith(prefix))
+                byToken.put(key.hashCode() * 0x9E3779B9 + " " + key, new Entry(key, bytes.length, -1));
         });
+        var rest = List.copyOf(byToken.tailMap(continuation, false).entrySet());
+        return new Listing(
+                rest.stream().limit(size).map(Map.Entry::getValue).toList(),
+                rest.size() > size ? rest.get(size - 1).getKey() : "");
     }
 
     @Override

@@ -133,7 +133,7 @@ public abstract class StoreContract {
         assertThat(failureOf(store().read("a/gone", 1, new int[] {1}, (_, _) -> {}))
                         .kind())
                 .isEqualTo(Kind.NO_SUCH_OBJECT);
-        assertThat(store().list("", "").join()).isEqualTo(new Listing(List.of(), false));
+        assertThat(store().list("", "").join()).isEqualTo(new Listing(List.of(), ""));
     }
 
     @Test
@@ -164,7 +164,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    protected void aListingHasTheKeysWithThePrefixAfterTheGivenOne() {
+    protected void aListingHasTheKeysWithThePrefix() {
         List<String> keys = List.of(
                 "backups/1",
                 "owner",
@@ -178,16 +178,12 @@ public abstract class StoreContract {
             store().put(key, Content.of(new byte[key.length()])).join();
 
         for (String prefix : List.of("", "o", "owner", "topics/", "topics/A/1", "topics/A/1/", "none/")) {
-            for (String after : Stream.concat(Stream.of(""), keys.stream().filter(key -> key.startsWith(prefix)))
-                    .toList()) {
-                List<Entry> expected = keys.stream()
-                        .filter(key -> key.startsWith(prefix) && key.compareTo(after) > 0)
-                        .map(key -> new Entry(key, key.length()))
-                        .toList();
-                assertThat(store().list(prefix, after).join())
-                        .as("prefix %s after %s", prefix, after)
-                        .isEqualTo(new Listing(expected, false));
-            }
+            assertThat(store().listAll(prefix).join())
+                    .as(prefix)
+                    .allMatch(entry -> entry.sizeBytes() == entry.key().length())
+                    .extracting(Entry::key)
+                    .isEqualTo(
+                            keys.stream().filter(key -> key.startsWith(prefix)).toList());
         }
     }
 
@@ -200,14 +196,15 @@ public abstract class StoreContract {
         create(keys);
 
         Listing first = store().list("topics/", "").join();
-        Listing second =
-                store().list("topics/", first.entries().getLast().key()).join();
+        Listing second = store().list("topics/", first.next()).join();
 
         assertThat(first.hasMore()).isTrue();
         assertThat(second.hasMore()).isFalse();
         assertThat(Stream.concat(first.entries().stream(), second.entries().stream())
-                        .map(Entry::key))
+                        .map(Entry::key)
+                        .sorted())
                 .isEqualTo(keys);
+        assertThat(store().listAll("topics/").join()).extracting(Entry::key).isEqualTo(keys);
     }
 
     /// Creates many objects, whose content does not matter.

@@ -87,17 +87,12 @@ public final class StoreCheck {
 
     private void delete() {
         store.delete(key).join();
-        try {
-            store.get(key).join();
-        } catch (CompletionException e) {
-            if (StoreFailure.in(e).orElseThrow().kind() == Kind.NO_SUCH_OBJECT) return;
-            throw e;
-        }
-        expect(false, "An object can still be read after it was deleted.");
+        expect(store.find(key).join().isEmpty(), "An object can still be read after it was deleted.");
     }
 
     private boolean isListed() {
-        return store.list(key, "").join().entries().contains(new ObjectStore.Entry(key, OBJECT_BYTES));
+        return store.listAll(key).join().stream()
+                .anyMatch(entry -> entry.key().equals(key) && entry.sizeBytes() == OBJECT_BYTES);
     }
 
     private static void expect(boolean condition, String problem) {

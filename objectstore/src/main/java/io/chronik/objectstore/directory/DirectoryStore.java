@@ -100,7 +100,9 @@ public final class DirectoryStore implements ObjectStore {
         return submit("list", prefix, _ -> {
             List<Entry> found = new ArrayList<>();
             collect("", prefix, afterKey, found);
-            return new Listing(List.copyOf(found.subList(0, Math.min(PAGE, found.size()))), found.size() > PAGE);
+            return new Listing(
+                    List.copyOf(found.subList(0, Math.min(PAGE, found.size()))),
+                    found.size() > PAGE ? found.get(PAGE - 1).key() : "");
         });
     }
 
@@ -266,7 +268,10 @@ public final class DirectoryStore implements ObjectStore {
                 if (!matches || !later || key.equals(INCOMPLETE)) continue;
                 try {
                     BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-                    children.add(new Entry(attributes.isDirectory() ? key + "/" : key, attributes.size()));
+                    children.add(new Entry(
+                            attributes.isDirectory() ? key + "/" : key,
+                            attributes.size(),
+                            attributes.lastModifiedTime().toMillis()));
                 } catch (NoSuchFileException _) {
                     // Deleted meanwhile.
                 }

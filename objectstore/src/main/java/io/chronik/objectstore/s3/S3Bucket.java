@@ -7,6 +7,7 @@ import io.chronik.objectstore.ObjectStore.Listing;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.objectstore.StoreOptions;
+import io.chronik.objectstore.StoreOptions.Checksum;
 import io.chronik.objectstore.StoreUrl;
 import io.chronik.objectstore.request.ContentStream;
 import io.chronik.objectstore.request.Request;
@@ -47,6 +48,9 @@ final class S3Bucket {
     private final StoreOptions options;
     private final S3Client client;
 
+    /// Becomes MD5 once the store has rejected CRC-32C and accepted that.
+    private volatile Checksum checksum;
+
     private interface Call<T> {
         T run() throws IOException;
     }
@@ -55,18 +59,33 @@ final class S3Bucket {
         this.name = location.name();
         this.keyPrefix = location.prefix().isEmpty() ? "" : location.prefix() + "/";
         this.options = options;
+        this.checksum = options.checksum();
         this.client = S3Clients.create(options, first);
     }
 
     /// One PUT, never a multipart upload, so that a crash leaves nothing that a listing does not show.
     void put(Request request, String key, Content content) {
+        Checksum tried = checksum;
+        try {
+            put(request, key, content, tried);
+        } catch (StoreFailure e) {
+            if (tried != Checksum.CRC32C || !S3Failures.wantsOtherChecksum(e)) throw e;
+            put(request, key, content, Checksum.MD5);
+            checksum = Checksum.MD5;
+        }
+    }
+
+    private void put(Request request, String key, Content content, Checksum sent) {
         String eTag = call(request, () -> {
             PutObjectRequest.Builder put =
                     PutObjectRequest.builder().bucket(name).key(keyPrefix + key);
-            switch (options.checksum()) {
+            switch (sent) {
+                // Object Lock wants the algorithm named. In the request itself, it would make the SDK compute it.
                 case CRC32C ->
-                    put.checksumCRC32C(base64(
-                            ByteBuffer.allocate(4).putInt(content.crc32c()).array()));
+                    put.checksumCRC32C(base64(ByteBuffer.allocate(4)
+                                    .putInt(content.crc32c())
+                                    .array()))
+                            .overrideConfiguration(more -> more.putHeader("x-amz-sdk-checksum-algorithm", "CRC32C"));
                 case MD5 -> put.contentMD5(base64(md5(content, request)));
                 case NONE -> {}
             }
@@ -119,25 +138,13 @@ final class S3Bucket {
         });
     }
 
-    Listing list(Request request, String prefix, String afterKey) {
-        if (prefix.isEmpty() || prefix.endsWith("/") || !afterKey.startsWith(prefix))
-            return page(request, prefix, afterKey);
-        // SeaweedFS skips keys when it continues a listing whose prefix ends within a name.
-        Listing wider = page(request, prefix.substring(0, prefix.lastIndexOf('/') + 1), afterKey);
-        List<Entry> entries = wider.entries().stream()
-                .filter(entry -> entry.key().startsWith(prefix))
-                .toList();
-        return new Listing(
-                entries, wider.hasMore() && entries.size() == wider.entries().size());
-    }
-
-    private Listing page(Request request, String prefix, String afterKey) {
-        ListObjectsV2Request.Builder list = ListObjectsV2Request.builder()
-                .bucket(name)
-                .prefix(keyPrefix + prefix)
-                .maxKeys(1000);
-        if (!afterKey.isEmpty()) list.startAfter(keyPrefix + afterKey);
-        // A page may be empty although more follow, and would leave the caller no key to continue after.
+    Listing list(Request request, String prefix, String continuation) {
+        // Directory buckets reject a prefix that ends within a name, and SeaweedFS skips keys after it.
+        String directory = keyPrefix + prefix.substring(0, prefix.lastIndexOf('/') + 1);
+        ListObjectsV2Request.Builder list =
+                ListObjectsV2Request.builder().bucket(name).prefix(directory).maxKeys(1000);
+        if (!continuation.isEmpty()) list.continuationToken(continuation);
+        // A page may be empty although more follow.
         while (true) {
             ListObjectsV2Response page = call(request, () -> client.listObjectsV2(list.build()));
             if (page.isTruncated() == null)
@@ -145,19 +152,25 @@ final class S3Bucket {
             List<Entry> entries = new ArrayList<>();
             for (S3Object object : page.contents()) {
                 String key = object.key();
-                if (key == null || object.size() == null || !key.startsWith(keyPrefix + prefix)) {
+                if (key == null || object.size() == null || !key.startsWith(directory)) {
                     throw request.failure(
                             Kind.SERVER_ERROR, "the listing has an entry that was not asked for." + NOT_S3, null);
                 }
                 // Consoles create such keys for folders.
-                if (!key.endsWith("/")) entries.add(new Entry(key.substring(keyPrefix.length()), object.size()));
+                if (key.endsWith("/") || !key.startsWith(keyPrefix + prefix)) continue;
+                long modifiedMs = object.lastModified() == null
+                        ? -1
+                        : object.lastModified().toEpochMilli();
+                entries.add(new Entry(key.substring(keyPrefix.length()), object.size(), modifiedMs));
             }
-            if (!entries.isEmpty() || !page.isTruncated()) return new Listing(List.copyOf(entries), page.isTruncated());
-            if (page.nextContinuationToken() == null) {
+            if (!page.isTruncated()) return new Listing(List.copyOf(entries), "");
+            String next = Objects.toString(page.nextContinuationToken(), "");
+            if (next.isEmpty()) {
                 throw request.failure(
                         Kind.SERVER_ERROR, "the listing is incomplete and has no continuation token.", null);
             }
-            list.continuationToken(page.nextContinuationToken());
+            if (!entries.isEmpty()) return new Listing(List.copyOf(entries), next);
+            list.continuationToken(next);
         }
     }
 

@@ -43,6 +43,15 @@ final class S3Failures {
         });
     }
 
+    /// Whether the store has rejected the kind of an upload's checksum, and not its value.
+    static boolean wantsOtherChecksum(StoreFailure failure) {
+        if (!(failure.getCause() instanceof AwsServiceException response)) return false;
+        String text = quote(response).toLowerCase(Locale.ROOT);
+        if (text.startsWith("baddigest") || text.contains("mismatch")) return false;
+        return response.statusCode() == 501
+                || (response.statusCode() == 400 && (text.contains("checksum") || text.contains("md5")));
+    }
+
     private static Diagnosis ofResponse(AwsServiceException response) {
         AwsErrorDetails details = response.awsErrorDetails();
         String message = Objects.toString(details.errorMessage(), "").toLowerCase(Locale.ROOT);

@@ -53,9 +53,9 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<Listing> list(String prefix, String afterKey) {
+    public CompletableFuture<Listing> list(String prefix, String continuation) {
         return requests.submit(
-                describe("list", prefix), request -> bucket(request).list(request, prefix, afterKey));
+                describe("list", prefix), request -> bucket(request).list(request, prefix, continuation));
     }
 
     @Override

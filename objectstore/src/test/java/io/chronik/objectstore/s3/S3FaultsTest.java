@@ -133,7 +133,7 @@ class S3FaultsTest {
                 false,
                 "<Contents><Key>p/a</Key><Size>1</Size></Contents><Contents><Key>p/b</Key><Size>2</Size></Contents>");
         server.decide(call -> {
-            Matcher cut = Pattern.compile("start-after=p%2F(\\d+)").matcher(call.target());
+            Matcher cut = Pattern.compile("continuation-token=(\\d+)").matcher(call.target());
             int length = cut.find() ? Integer.parseInt(cut.group(1)) : listing.length();
             return new Respond(
                     200,
@@ -159,7 +159,51 @@ class S3FaultsTest {
                         : listing(true, "<NextContinuationToken>next</NextContinuationToken>")));
 
         assertThat(store.list("", "").join())
-                .isEqualTo(new ObjectStore.Listing(List.of(new ObjectStore.Entry("a", 1)), false));
+                .isEqualTo(new ObjectStore.Listing(List.of(new ObjectStore.Entry("a", 1, -1)), ""));
+    }
+
+    @Test
+    void aDirectoryBucketIsListedByItsTokensAndWholeDirectories() {
+        server.decide(call -> {
+            if (call.target().contains("start-after") || !call.target().matches(".*prefix=p%2F(&.*)?"))
+                return FaultyProxy.error(501, "NotImplemented");
+            return new Respond(
+                    200,
+                    Map.of(),
+                    call.target().contains("continuation-token=next")
+                            ? listing(false, entry("a1") + entry("b"))
+                            : listing(
+                                    true,
+                                    entry("a3") + entry("a2") + "<NextContinuationToken>next</NextContinuationToken>"));
+        });
+
+        assertThat(store.listAll("a").join()).extracting(ObjectStore.Entry::key).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void deniedAccessMeansAMissingObjectOnlyIfItIsNotListed() {
+        server.decide(call -> call.target().contains("list-type")
+                ? new Respond(200, Map.of(), listing(false, entry("secret")))
+                : FaultyProxy.error(403, "AccessDenied"));
+
+        assertThat(store.find("missing").join()).isEmpty();
+        assertThat(failureOf(store.find("secret")).kind()).isEqualTo(Kind.ACCESS_DENIED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"501,NotImplemented", "400,MissingContentMD5"})
+    void aStoreThatRejectsCrc32cGetsMd5FromThenOn(int status, String code) {
+        server.decide(call -> call.headers().containsKey("content-md5") ? STORED : FaultyProxy.error(status, code));
+
+        store.put("first", SMALL).join();
+        store.put("second", SMALL).join();
+
+        assertThat(server.calls()).hasSize(3);
+        assertThat(lastHeaders()).doesNotContainKeys("x-amz-checksum-crc32c", "x-amz-sdk-checksum-algorithm");
+    }
+
+    private static String entry(String key) {
+        return "<Contents><Key>p/" + key + "</Key><Size>1</Size></Contents>";
     }
 
     @Test
@@ -241,6 +285,7 @@ class S3FaultsTest {
                 .containsEntry("content-length", "9")
                 .containsEntry("x-amz-content-sha256", "UNSIGNED-PAYLOAD")
                 .containsEntry("x-amz-checksum-crc32c", "4waSgw==")
+                .containsEntry("x-amz-sdk-checksum-algorithm", "CRC32C")
                 .doesNotContainKeys("content-md5", "content-encoding", "x-amz-trailer", "x-amz-server-side-encryption");
         assertThat(lastHeaders().get("authorization")).contains("x-amz-checksum-crc32c");
     }

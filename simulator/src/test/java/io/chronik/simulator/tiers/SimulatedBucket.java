@@ -1,6 +1,7 @@
 package io.chronik.simulator.tiers;
 
 import io.chronik.objectstore.Content;
+import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.simulator.Cluster;
@@ -10,10 +11,8 @@ import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.oracle.Oracle;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -258,15 +257,10 @@ final class SimulatedBucket {
         }
 
         @Override
-        public CompletableFuture<Listing> list(String prefix, String afterKey) {
+        public CompletableFuture<Listing> list(String prefix, String continuation) {
             CompletableFuture<Listing> response = new CompletableFuture<>();
             send("LIST " + prefix, response, () -> {
-                List<Entry> entries = new ArrayList<>();
-                objects.tailMap(afterKey, false).forEach((key, bytes) -> {
-                    if (key.startsWith(prefix)) entries.add(new Entry(key, bytes.length));
-                });
-                int count = Math.min(entries.size(), listingSize);
-                Listing listing = new Listing(List.copyOf(entries.subList(0, count)), count < entries.size());
+                Listing listing = MemoryStore.shuffledPage(objects, prefix, continuation, listingSize);
                 process.afterUs(delayUs(), () -> response.complete(listing));
             });
             return response;

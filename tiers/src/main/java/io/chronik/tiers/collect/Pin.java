@@ -20,10 +20,10 @@ public record Pin(String clusterId, long objects) {
     private static final short VERSION = 1;
     private static final int FRAME_BYTES = 14;
 
-    /// The pins in `store`. A store has no more than fit into one listing.
+    /// The pins in `store`.
     public static CompletableFuture<List<Pin>> list(ObjectStore store) {
-        return store.list(PREFIX, "")
-                .thenApply(listing -> listing.entries().stream()
+        return store.listAll(PREFIX)
+                .thenApply(entries -> entries.stream()
                         .map(entry -> new Pin(
                                 entry.key().substring(PREFIX.length()),
                                 Math.max(0, entry.sizeBytes() - FRAME_BYTES) / Long.BYTES))

@@ -3,7 +3,6 @@ package io.chronik.tiers.collect;
 import io.chronik.base.Lane;
 import io.chronik.objectstore.ObjectStore;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -70,12 +69,9 @@ record Steps(Lane lane) {
 
     /// For prefixes with few objects.
     CompletableFuture<List<String>> keys(ObjectStore store, String prefix) {
-        List<String> keys = new ArrayList<>();
-        return forEachPage(store, prefix, entries -> {
-                    entries.forEach(entry -> keys.add(entry.key()));
-                    return done();
-                })
-                .thenApply(_ -> keys);
+        return store.listAll(prefix)
+                .thenApply(
+                        entries -> entries.stream().map(ObjectStore.Entry::key).toList());
     }
 
     private <T> void next(Deque<T> left, Function<T, CompletableFuture<Void>> work, CompletableFuture<Boolean> worker) {
@@ -97,14 +93,12 @@ record Steps(Lane lane) {
     private CompletableFuture<Void> pagesAfter(
             ObjectStore store,
             String prefix,
-            String afterKey,
+            String continuation,
             Function<List<ObjectStore.Entry>, CompletableFuture<Void>> work) {
-        return then(store.list(prefix, afterKey), page -> {
-            boolean isLast = !page.hasMore();
-            String lastKey = page.entries().isEmpty()
-                    ? afterKey
-                    : page.entries().getLast().key();
-            return then(work.apply(page.entries()), _ -> isLast ? done() : pagesAfter(store, prefix, lastKey, work));
-        });
+        return then(
+                store.list(prefix, continuation),
+                page -> then(
+                        work.apply(page.entries()),
+                        _ -> page.hasMore() ? pagesAfter(store, prefix, page.next(), work) : done()));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.tiers.collect;
 
+import java.util.Comparator;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
@@ -265,8 +266,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         return steps.then(store.list("", ""), listing -> {
             Optional<String> found = listing.entries().stream()
                     .map(ObjectStore.Entry::key)
-                    .filter(key -> !key.startsWith(PROBES))
-                    .findFirst();
+                    .filter(key -> !key.startsWith(PROBES)).min(Comparator.naturalOrder());
             if (found.isPresent() && !found.get().startsWith(OwnerMarker.PREFIX)) {
                 publish(Ownership.occupied(store.url(), found.get()), claim);
                 return Steps.done();

@@ -118,13 +118,9 @@ public final class TopicObjects {
     }
 
     private List<String> keys(String prefix) {
-        List<String> keys = new ArrayList<>();
-        ObjectStore.Listing page;
-        do {
-            page = await(store().list(prefix, keys.isEmpty() ? "" : keys.getLast()));
-            page.entries().forEach(entry -> keys.add(entry.key()));
-        } while (page.hasMore());
-        return keys;
+        return await(store().listAll(prefix)).stream()
+                .map(ObjectStore.Entry::key)
+                .toList();
     }
 
     private void deleteKeys(List<String> keys) {

@@ -5,7 +5,6 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +23,10 @@ public final class BackupPoints {
 
     /// Oldest first.
     public List<PointId> list() {
-        List<PointId> ids = new ArrayList<>();
-        String afterKey = "";
-        ObjectStore.Listing listing;
-        do {
-            listing = await(store.list(PointId.PREFIX, afterKey));
-            for (ObjectStore.Entry entry : listing.entries()) {
-                PointId.ofKey(entry.key()).ifPresent(ids::add);
-                afterKey = entry.key();
-            }
-        } while (listing.hasMore());
-        return ids;
+        return await(store.listAll(PointId.PREFIX)).stream()
+                .flatMap(entry -> PointId.ofKey(entry.key()).stream())
+                .sorted()
+                .toList();
     }
 
     /// The newest point. A damaged one is an error: whether an older one will do is the operator's decision.
@@ -71,7 +63,10 @@ public final class BackupPoints {
 
     /// Without a key, the image lacks the secrets. With one, the point must have been written with that key.
     public BackupPoint read(PointId id, @Nullable BackupKey key) {
-        BackupPoint point = PointCodec.decode(await(store.get(id.key())), key, name(id.key()));
+        byte[] bytes = await(store.find(id.key()))
+                .orElseThrow(
+                        () -> new StoreFailure(StoreFailure.Kind.NO_SUCH_OBJECT, name(id.key()) + " does not exist."));
+        BackupPoint point = PointCodec.decode(bytes, key, name(id.key()));
         if (!point.id().equals(id)) {
             throw Envelope.damaged(
                     name(id.key()), "it was written as " + point.id().key());
@@ -86,7 +81,9 @@ public final class BackupPoints {
             if (renewal.point().equals(point.id())) return Math.max(point.recoveryPointMs(), renewal.recoveryPointMs());
         } catch (StoreFailure e) {
             // The earlier time is still true, and a restore must not depend on this object.
-            if (e.kind() != StoreFailure.Kind.NO_SUCH_OBJECT && e.kind() != StoreFailure.Kind.DAMAGED_OBJECT) throw e;
+            if (e.kind() != StoreFailure.Kind.NO_SUCH_OBJECT
+                    && e.kind() != StoreFailure.Kind.DAMAGED_OBJECT
+                    && e.kind() != StoreFailure.Kind.ACCESS_DENIED) throw e;
         }
         return point.recoveryPointMs();
     }
