@@ -95,7 +95,9 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                 cluster,
                 OwnerRequest.TAG,
                 () -> new OwnerService(
-                        cluster.metadata(), hasStore ? tiers().access().ownership() : Optional.empty()));
+                        cluster.metadata(),
+                        hasStore ? tiers().access().ownership() : Optional.empty(),
+                        () -> tiers().access().takeOver()));
         Extensions.decide(cluster, CopyCommit.TAG, () -> CopyCommit.DECISION);
         Extensions.decide(cluster, ClaimChanges.TAG, () -> ClaimChanges.DECISION);
         Extensions.serve(
@@ -139,11 +141,7 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
     public void prepare(ClusterContext cluster, Consumer<String> waitsFor) throws InterruptedException {
         if (!restores(cluster.node().config().settings())
                 && !cluster.metadata().image().tiers().restores().isUnfinished()) return;
-        new ClusterRestorer(
-                        cluster,
-                        tiers().stores(),
-                        () -> tiers().access().ownership().orElseThrow().takeOver())
-                .await(waitsFor);
+        new ClusterRestorer(cluster, tiers().stores(), () -> tiers().access().takeOver()).await(waitsFor);
     }
 
     private static boolean restores(NodeSettings settings) {

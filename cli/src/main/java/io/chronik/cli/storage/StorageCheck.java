@@ -2,6 +2,7 @@ package io.chronik.cli.storage;
 
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Output;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.ObjectStore;
@@ -11,6 +12,8 @@ import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.owner.OwnerMarker;
 import io.chronik.tiers.store.StoreSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "As for chronik start, --set overrides KAFKA_* environment variables, which override the --config file."
         })
 final class StorageCheck implements Callable<Integer> {
-    private record Result(String url, boolean usable, List<StoreCheck.Step> steps) {}
+    private record Result(String url, boolean usable, List<StoreCheck.Step> steps, List<String> owners) {}
 
     @Mixin
     @SuppressWarnings("unused") // read by picocli
@@ -82,8 +85,15 @@ final class StorageCheck implements Callable<Integer> {
                         if (!output.isJson()) print(step);
                     })
                     .run();
+            List<String> owners = usable ? BackupPoints.await(OwnerMarker.owners(store)) : List.of();
+            if (!owners.isEmpty() && !output.isJson()) {
+                output.out()
+                        .println("note: the cluster " + OneLine.of(String.join(" or ", owners))
+                                + " owns this prefix. Another cluster"
+                                + " cannot upload here, and needs a prefix of its own.");
+            }
             output.show(
-                    new Result(location, usable, steps),
+                    new Result(location, usable, steps, owners),
                     out -> out.println(location + (usable ? " is usable" : " is not usable")));
             return usable ? 0 : 1;
         }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
         description = {
             "Make this cluster the owner of its object store.",
             "A cluster claims an empty store by itself. Use this after you have restored or recovered data directories,"
-                    + " or copied the objects to a new URL. The cluster then deletes all objects that it does not refer"
-                    + " to, also those of the previous owner."
+                    + " or copied the objects to a new URL. After chronik.backup.retention.ms, the cluster deletes all"
+                    + " objects that it does not refer to, also those of the previous owner."
         },
         footer = {"", "Examples:", "  chronik storage claim", "  chronik storage claim --force"})
 final class StorageClaimCommand implements Callable<Integer> {
@@ -58,7 +58,8 @@ final class StorageClaimCommand implements Callable<Integer> {
         return store.url() + " " + owner + ". After a claim, any other owner can no longer upload, and this cluster ("
                 + store.clusterId()
                 + ") deletes every segment there that neither it, a backup point nor a pin refers to,"
-                + " including the other owner's. If the URL is new, copy all objects to it first. Nothing was changed;"
+                + " including the other owner's, once chronik.backup.retention.ms has passed."
+                + " If the URL is new, copy all objects to it first. Nothing was changed;"
                 + " to claim the store, add --force";
     }
 }

@@ -4,6 +4,12 @@ import io.chronik.base.Lane;
 import io.chronik.metadata.tier.TiersImage;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.WallClock;
+import io.chronik.replication.holds.Clearance;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.replication.holds.HoldPolicy;
+import io.chronik.replication.holds.Pressure;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.store.Stores;
@@ -45,6 +51,7 @@ public final class Collector implements AutoCloseable {
 
     private volatile boolean closed;
     private volatile String problem = "";
+    private volatile String missing = "";
     private volatile CollectorStatus status = new CollectorStatus(0, -1, 0, 0, 0, 0, 0, Optional.empty());
 
     /// @param ownership present if the node has a store of its own
@@ -82,7 +89,7 @@ public final class Collector implements AutoCloseable {
     /// One sentence for each problem, apart from those that [StoreOwnership] reports.
     public List<String> findings() {
         if (!isController()) return List.of();
-        return Stream.concat(Stream.of(problem).filter(text -> !text.isEmpty()), pins.findings().stream())
+        return Stream.concat(Stream.of(problem, missing).filter(text -> !text.isEmpty()), pins.findings().stream())
                 .toList();
     }
 
@@ -123,6 +130,7 @@ public final class Collector implements AutoCloseable {
         if (!isController()) {
             condemned = new IdSet();
             problem = "";
+            missing = "";
             if (sweeps) scheduleSweep();
             return;
         }
@@ -167,7 +175,8 @@ public final class Collector implements AutoCloseable {
         // The image is read after the rotation is committed, and the points and pins after the image.
         return steps.then(ownership.rotate(), generation -> {
             Sweep sweep = new Sweep(store, ownership, marks, generation);
-            CompletableFuture<Void> marked = steps.then(markAndPin(marks), _ -> marks.addPins(store));
+            CompletableFuture<Void> marked = steps.then(
+                    markAndPin(marks), _ -> CompletableFuture.allOf(marks.addPins(store), marks.addTakeovers(store)));
             return steps.accept(
                     steps.then(marked, _ -> steps.forEachPage(store, ObjectKey.PREFIX, sweep::onPage)),
                     _ -> sweep.end());
@@ -217,6 +226,8 @@ public final class Collector implements AutoCloseable {
         private final long generation;
         private final long deletedBefore = deletedObjects;
         private final IdSet unused = new IdSet();
+        private final long nowMs = context.clock.retentionNowMs();
+        private long expectedObjects;
         private long objects;
         private long sizeBytes;
         private long inDoubt;
@@ -231,7 +242,9 @@ public final class Collector implements AutoCloseable {
         CompletableFuture<Void> onPage(List<ObjectStore.Entry> entries) {
             List<ObjectStore.Entry> garbage = new ArrayList<>();
             for (ObjectStore.Entry entry : entries) {
-                if (ObjectKey.parse(entry.key()).filter(this::isGarbage).isPresent()) {
+                Optional<ObjectKey> key = ObjectKey.parse(entry.key());
+                if (key.isPresent() && marks.expected().contains(key.get().id())) expectedObjects++;
+                if (key.filter(this::isGarbage).isPresent()) {
                     garbage.add(entry);
                 } else {
                     objects++;
@@ -253,8 +266,10 @@ public final class Collector implements AutoCloseable {
 
         private boolean isGarbage(ObjectKey key) {
             if (key.generation() > generation - 2 || marks.isUsed(key)) return false;
-            if (marks.isInDoubt(key)) {
-                inDoubt++;
+            Deletion wanted = Deletion.of(Deleter.COLLECTOR, key.baseOffset(), Long.MAX_VALUE);
+            Clearance clearance = HoldPolicy.decide(wanted, marks.holdsOn(key), Pressure.NONE, nowMs);
+            if (!clearance.isComplete()) {
+                if (clearance.holding().stream().allMatch(hold -> hold.kind() == HoldKind.UNKNOWN)) inDoubt++;
                 return false;
             }
             if (condemned.contains(key.id())) return true;
@@ -264,6 +279,13 @@ public final class Collector implements AutoCloseable {
 
         void end() {
             condemned = unused;
+            long count = marks.expected().size() - expectedObjects;
+            missing = count <= 0
+                    ? ""
+                    : "At its last cleanup, the object store lacked " + count
+                            + " of the objects that topics, the trash or"
+                            + " backup points refer to, so a restore may fail. Run `chronik backup now`, which uploads what the"
+                            + " logs still have, and remove any lifecycle rule that expires objects.";
             status = new CollectorStatus(
                     status.sweeps() + 1,
                     context.clock.nowMs(),

@@ -2,14 +2,16 @@ package io.chronik.tiers.collect;
 
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.TiersImage;
+import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.store.Stores;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -26,7 +28,7 @@ final class ForeignPins {
     private final Supplier<String> clusterId;
 
     /// The stores that may have a pin of this cluster.
-    private final SortedSet<String> urls = new TreeSet<>();
+    private final NavigableSet<String> urls = new TreeSet<>();
 
     private final SortedMap<String, String> problems = new ConcurrentSkipListMap<>();
 
@@ -40,6 +42,13 @@ final class ForeignPins {
     @SuppressWarnings("ReferenceEquality") // An unchanged part of the image is the same object.
     boolean onChanged(TiersImage before, TiersImage after) {
         String ownUrl = stores.own().map(ObjectStore::url).orElse("");
+        if (after.restores() != before.restores()) {
+            // An earlier controller may have left a pin that nothing refers to any more.
+            after.restores().topics().values().stream()
+                    .map(TopicOrigin::url)
+                    .filter(url -> !url.isEmpty() && !url.equals(ownUrl))
+                    .forEach(urls::add);
+        }
         boolean found = false;
         for (var topic : after.logs().entrySet()) {
             if (topic.getValue() == before.logs().get(topic.getKey())) continue;
@@ -67,9 +76,16 @@ final class ForeignPins {
                     return;
                 }
                 problems.remove(url);
-                if (ids.length == 0 && failure.isEmpty()) urls.remove(url);
+                if (ids.length == 0 && failure.map(ForeignPins::isGivenUp).orElse(true)) urls.remove(url);
             });
         });
+    }
+
+    private static boolean isGivenUp(Throwable failure) {
+        return StoreFailure.in(failure)
+                .map(StoreFailure::kind)
+                .filter(kind -> kind == StoreFailure.Kind.NO_SUCH_BUCKET || kind == StoreFailure.Kind.ACCESS_DENIED)
+                .isPresent();
     }
 
     /// Any thread.

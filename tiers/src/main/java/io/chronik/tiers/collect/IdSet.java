@@ -26,6 +26,10 @@ final class IdSet {
         return id == 0 ? hasZero : slots[slotOf(id)] == id;
     }
 
+    int size() {
+        return used + (hasZero ? 1 : 0);
+    }
+
     long[] sorted() {
         LongStream zero = hasZero ? LongStream.of(0) : LongStream.empty();
         return LongStream.concat(zero, Arrays.stream(slots).filter(id -> id != 0))

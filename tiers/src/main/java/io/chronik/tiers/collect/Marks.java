@@ -4,11 +4,16 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +36,12 @@ final class Marks {
     /// By directory, the offsets from the log start on that a tiered partition has no segment for.
     private final Map<String, List<Range>> uncovered = new HashMap<>();
 
+    /// Of this cluster's store: what its topics refer to, and what other clusters have pinned.
+    private final IdSet ofTopics = new IdSet();
+
+    private final IdSet pinned = new IdSet();
+    private List<Takeover> takeovers = List.of();
+
     private record Range(long startOffset, long endOffset) {}
 
     private record Root(String directory, RemoteLog log) {}
@@ -49,16 +60,35 @@ final class Marks {
                 .forEach((topicId, logs) -> logs.forEach(
                         (partition, log) -> roots.add(new Root(ObjectKey.directory(topicId, partition), log))));
         roots.sort(Comparator.comparing(Root::directory));
-        return steps.forEach(roots, root -> {
+        CompletableFuture<Void> marked = steps.forEach(roots, root -> {
             Coverage coverage = new Coverage(root.log.startOffset());
             if (root.log.mode() == RemoteLog.Mode.TIERED) uncovered.put(root.directory, coverage.gaps);
             return steps.accept(add(root.log, false, coverage::add), _ -> coverage.end());
         });
+        return steps.accept(marked, _ -> Arrays.stream(idsIn(ownUrl).sorted()).forEach(ofTopics::add));
     }
 
     /// Marks what one backup point refers to. Any thread.
     CompletableFuture<Void> addPoint(List<RemoteLog> logs) {
-        return steps.forEach(logs, log -> add(log, true, _ -> {}));
+        return steps.forEach(
+                logs,
+                log -> add(log, true, _ -> {})
+                        .exceptionallyCompose(failure ->
+                                isGivenUp(log, failure) ? Steps.done() : CompletableFuture.failedFuture(failure)));
+    }
+
+    /// The first points of a restored cluster can outlive the store that it was restored from.
+    private boolean isGivenUp(RemoteLog log, Throwable failure) {
+        String url = log.manifest().orElseThrow().url();
+        StoreFailure.Kind kind =
+                StoreFailure.in(failure).map(StoreFailure::kind).orElse(null);
+        return !url.isEmpty()
+                && !url.equals(ownUrl)
+                && (kind == StoreFailure.Kind.NO_SUCH_OBJECT || kind == StoreFailure.Kind.NO_SUCH_BUCKET);
+    }
+
+    CompletableFuture<Void> addTakeovers(ObjectStore store) {
+        return steps.accept(Takeover.list(store), found -> takeovers = found);
     }
 
     /// Marks what other clusters need in this cluster's store.
@@ -69,18 +99,37 @@ final class Marks {
                         keys,
                         1,
                         key -> steps.accept(store.get(key), bytes -> {
-                            for (long id : Pin.decode(bytes, key)) idsIn(ownUrl).add(id);
+                            for (long id : Pin.decode(bytes, key)) pinned.add(id);
                         })));
     }
 
+    /// Whether a live or a trashed topic refers to the object.
     boolean isUsed(ObjectKey key) {
-        return idsIn(ownUrl).contains(key.id());
+        return ofTopics.contains(key.id());
+    }
+
+    /// The objects of this cluster's store that its topics and backup points refer to.
+    IdSet expected() {
+        return idsIn(ownUrl);
+    }
+
+    /// Who needs an object that no topic uses.
+    List<Hold> holdsOn(ObjectKey key) {
+        List<Hold> holds = new ArrayList<>(0);
+        if (expected().contains(key.id())) holds.add(Hold.from(HoldKind.BACKUP_POINT, "backup", 0));
+        if (pinned.contains(key.id())) holds.add(Hold.from(HoldKind.RESTORED_CLUSTER, "pin", 0));
+        for (Takeover takeover : takeovers) {
+            if (takeover.covers(key.generation()))
+                holds.add(Hold.from(HoldKind.BACKUP_POINT, "former owner", 0).until(takeover.untilMs()));
+        }
+        if (isInDoubt(key)) holds.add(Hold.unknown("lost metadata"));
+        return holds;
     }
 
     /// Whether an unused object may have the only copy of some records. That is so if the metadata is older than the
     /// store, and has lost the upload after which the replicas deleted them. The doubt ends when those offsets are
     /// uploaded again, or expire.
-    boolean isInDoubt(ObjectKey key) {
+    private boolean isInDoubt(ObjectKey key) {
         return key.kind() == ObjectKey.Kind.SEGMENT
                 && uncovered.getOrDefault(key.directory(), List.of()).stream()
                         .anyMatch(gap -> key.baseOffset() >= gap.startOffset && key.baseOffset() < gap.endOffset);

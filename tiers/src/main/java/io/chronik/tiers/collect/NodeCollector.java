@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// A node's [StoreOwnership] and [Collector]. Both start when the node serves clients.
@@ -39,13 +40,22 @@ public final class NodeCollector implements TierPart, WriteAccess {
                         stores,
                         ownership,
                         backups,
-                        cluster.node().clock()),
+                        cluster.replicas().wallClock()),
                 settings);
     }
 
     /// Empty if the node has no store of its own.
     public Optional<StoreOwnership> ownership() {
         return ownership;
+    }
+
+    /// See [StoreOwnership#takeOver]. The node must have a store.
+    public CompletableFuture<Long> takeOver() {
+        return ownership
+                .orElseThrow()
+                .takeOver(
+                        cluster.node().clock().nowMs(),
+                        cluster.node().config().settings().longNumber("chronik.backup.retention.ms"));
     }
 
     public Collector collector() {

@@ -9,9 +9,12 @@ import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.extension.ExtensionService;
+import io.chronik.tiers.owner.OwnerMarker;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -21,7 +24,8 @@ import org.apache.kafka.common.errors.UnknownServerException;
 /// Serves [OwnerRequest]s on whichever node receives them. Stateless.
 ///
 /// @param ownership empty if the node has no store
-public record OwnerService(MetadataService metadata, Optional<StoreOwnership> ownership)
+public record OwnerService(
+        MetadataService metadata, Optional<StoreOwnership> ownership, Supplier<CompletableFuture<?>> takeOver)
         implements ExtensionService<OwnerRequest, StoreOwner> {
     @Override
     public Extension<OwnerRequest, StoreOwner> extension() {
@@ -42,14 +46,17 @@ public record OwnerService(MetadataService metadata, Optional<StoreOwnership> ow
         try {
             switch (request) {
                 case OwnerRequest.DescribeOwner() -> {}
-                case OwnerRequest.ClaimStore() -> owner.takeOver().join();
+                case OwnerRequest.ClaimStore() -> takeOver.get().join();
                 case OwnerRequest.RemovePin(String clusterId) -> removePin(owner, clusterId);
             }
             List<StoreOwner.PinnedBy> pins = Pin.list(owner.store()).join().stream()
                     .map(pin -> new StoreOwner.PinnedBy(pin.clusterId(), pin.objects()))
                     .toList();
             return new StoreOwner(
-                    owner.store().url(), metadata.clusterId(), owner.owners().join(), pins);
+                    owner.store().url(),
+                    metadata.clusterId(),
+                    OwnerMarker.owners(owner.store()).join(),
+                    pins);
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof ApiException rejected) throw rejected;
             if (failed.getCause() instanceof StoreOwnership.NotOwner)

@@ -1,6 +1,7 @@
 package io.chronik.tiers.collect;
 
 import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.tiers.owner.OwnerMarker;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,8 +55,7 @@ record Ownership(Ownership.State state, String problem) {
             }
         }
         long newest = newestGeneration(keys);
-        List<OwnerMarker> owners =
-                markers(keys).filter(marker -> marker.generation() == newest).toList();
+        List<OwnerMarker> owners = OwnerMarker.newest(keys);
         for (OwnerMarker owner : owners) {
             // Once the next claim is committed, it settles a tie that arose after the last was confirmed.
             if (claim.isPresent()

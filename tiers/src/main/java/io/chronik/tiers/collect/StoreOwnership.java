@@ -1,6 +1,5 @@
 package io.chronik.tiers.collect;
 
-import java.util.Comparator;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
@@ -8,7 +7,10 @@ import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.tiers.owner.OwnerMarker;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.WriteAccess;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -107,27 +109,17 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         return Stream.of(problem, failure).filter(text -> !text.isEmpty()).toList();
     }
 
-    /// The ids of the clusters that have the newest marker: one, unless the store is unclaimed or contested.
-    public CompletableFuture<List<String>> owners() {
-        return steps.start(this::markerKeys).thenApply(keys -> {
-            long newest = Ownership.newestGeneration(keys);
-            return Ownership.markers(keys)
-                    .filter(marker -> marker.generation() == newest)
-                    .map(OwnerMarker::clusterId)
-                    .toList();
-        });
-    }
-
-    /// Makes this cluster the owner, whoever was. From then on, the objects that it does not refer to are garbage.
-    /// Works on any node, also before [#start]. After a failure, call it again.
+    /// Makes this cluster the owner, whoever was. The objects that it does not refer to become garbage after
+    /// `retentionMs`. Works on any node, also before [#start]. After a failure, call it again.
     ///
     /// @return the new generation
-    public CompletableFuture<Long> takeOver() {
+    public CompletableFuture<Long> takeOver(long nowMs, long retentionMs) {
         CompletableFuture<Long> taken = steps.start(() -> steps.then(markerKeys(), keys -> {
             long ours = claim().map(StoreClaim::generation).orElse(0L);
             // The owner may have committed one generation more than it has written.
             long next = Math.max(ours, Ownership.newestGeneration(keys)) + 2;
-            return change(claim(), next, newToken());
+            Optional<StoreClaim> from = claim();
+            return steps.then(Takeover.record(store, next, nowMs, retentionMs), _ -> change(from, next, newToken()));
         }));
         steps.whenDone(taken, failed -> {
             if (failed.isPresent()) return;
@@ -266,7 +258,8 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         return steps.then(store.list("", ""), listing -> {
             Optional<String> found = listing.entries().stream()
                     .map(ObjectStore.Entry::key)
-                    .filter(key -> !key.startsWith(PROBES)).min(Comparator.naturalOrder());
+                    .filter(key -> !key.startsWith(PROBES))
+                    .min(Comparator.naturalOrder());
             if (found.isPresent() && !found.get().startsWith(OwnerMarker.PREFIX)) {
                 publish(Ownership.occupied(store.url(), found.get()), claim);
                 return Steps.done();

@@ -1,5 +1,10 @@
 package io.chronik.tiers.node;
 
+import io.chronik.objectstore.ObjectStore;
+import java.util.OptionalLong;
+import io.chronik.tiers.store.WriteAccess;
+import io.chronik.tiers.backup.BackupSettings;
+import io.chronik.tiers.owner.HeartbeatWriter;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreMeter;
@@ -51,7 +56,8 @@ public final class NodeTiers implements TierPart {
         Optional<StoredRoots> roots = stores.own().map(StoredRoots::new);
         BackupRoots backups = roots.isPresent() ? roots.get() : _ -> CompletableFuture.completedFuture(null);
         access = add(new NodeCollector(cluster, stores, backups));
-        copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
+        stores.own().ifPresent(own -> add(heartbeats(cluster, own, access)));
+copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
         backup = roots.map(own -> add(new NodeBackup(cluster, stores.of(""), access, copier, own)));
         backup.ifPresent(part -> cluster.node().health().add(part::findings));
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
@@ -69,6 +75,13 @@ public final class NodeTiers implements TierPart {
                         .isPresent());
             }
         });
+    }
+
+    private static HeartbeatWriter heartbeats(ClusterContext cluster, ObjectStore store, WriteAccess access) {
+        BackupSettings backup = BackupSettings.of(cluster.node().config().settings());
+        return new HeartbeatWriter(cluster.node().lanes().lane("store-heartbeat"), store,
+            () -> cluster.metadata().controllerId() == cluster.nodeId() ? access.generation() : OptionalLong.empty(),
+            new HeartbeatWriter.Settings(backup.enabled(), backup.intervalMs(), backup.retentionMs()));
     }
 
     /// Does no I/O.

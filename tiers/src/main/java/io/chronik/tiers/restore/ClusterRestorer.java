@@ -69,11 +69,13 @@ public final class ClusterRestorer {
     ///
     /// @throws StartFailure if the cluster has other data, or the restore cannot succeed
     public void await(Consumer<String> waitsFor) throws InterruptedException {
+        // On every node, so that all of them say why they do not start.
+        if (!isDone(metadata.image())) attempt(() -> {}, waitsFor);
         while (!isDone(metadata.image())) {
             Optional<String> obstacle = obstacle(metadata.image());
             waitsFor.accept(obstacle.orElse("restoring the backup in " + settings.url()));
             if (obstacle.isPresent()) Thread.sleep(POLL_MS);
-            else tryRestore(waitsFor);
+            else attempt(this::restore, waitsFor);
         }
     }
 
@@ -114,9 +116,11 @@ public final class ClusterRestorer {
         return Math.max(1, Math.max(config.initialVoters().size(), listed));
     }
 
-    private void tryRestore(Consumer<String> waitsFor) throws InterruptedException {
+    /// Runs `work` unless the store's owner is alive.
+    private void attempt(Runnable work, Consumer<String> waitsFor) throws InterruptedException {
         try {
-            restore();
+            new TakeoverCheck(cluster, settings, stores).await(waitsFor);
+            work.run();
         } catch (RetriableException controllerChanged) {
             Thread.sleep(POLL_MS);
         } catch (StoreFailure e) {

@@ -15,6 +15,7 @@ import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.collect.TestCluster.Node;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.owner.Heartbeat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -124,7 +125,7 @@ class CollectorTest {
         time.advance(INTERVAL_MS);
         TestCluster restored = new TestCluster(time, "restored", 2);
         copy.commit(restored);
-        var _ = restored.start(1, store).ownership().takeOver();
+        var _ = restored.start(1, store).ownership().takeOver(time.nowMs(), 0);
         time.advance(1_000);
 
         store.release();
@@ -186,6 +187,43 @@ class CollectorTest {
 
         assertThat(reader.findings()).isEmpty();
         assertThat(Pin.list(store).join()).hasSize(1);
+    }
+
+    @Test
+    void aTakeoverDeletesNothingOfTheFormerOwnerWithinTheLongerRetention() {
+        // Given
+        TestCopy former = append(TestCopy.empty(TOPIC), 3).commit(cluster);
+        new Heartbeat(cluster.generation(), 1_000, 20 * INTERVAL_MS, 1)
+                .write(store)
+                .join();
+        TestCluster drill = new TestCluster(time, "drill", 2);
+        drill.start(2, store);
+
+        // When
+        var _ = drill.start(1, store).ownership().takeOver(time.nowMs(), INTERVAL_MS);
+        time.advance(1_000);
+        TestCopy.empty(TOPIC).append(store, 1, drill.generation(), drill.random);
+        drill.elect(2);
+        time.advance(19 * INTERVAL_MS);
+
+        // Then
+        assertThat(TestCopy.keysIn(store)).hasSameElementsAs(former.keys());
+        time.advance(4 * INTERVAL_MS);
+        assertThat(TestCopy.keysIn(store)).isEmpty();
+    }
+
+    @Test
+    void aMissingSegmentOfAnOldPointIsReportedUntilThePointExpires() {
+        TestCopy old = append(TestCopy.empty(TOPIC), 3);
+        cluster.points.add(List.of(old.log()));
+        store.objects().remove(old.keys().getLast());
+
+        time.advance(INTERVAL_MS);
+        assertThat(node.findings()).contains("lacked 1 of the objects");
+
+        cluster.points.clear();
+        time.advance(INTERVAL_MS);
+        assertThat(node.findings()).isEmpty();
     }
 
     @Test

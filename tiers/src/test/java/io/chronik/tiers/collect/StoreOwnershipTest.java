@@ -11,6 +11,7 @@ import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.collect.TestCluster.Node;
+import io.chronik.tiers.owner.OwnerMarker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +78,7 @@ class StoreOwnershipTest {
         assertThat(second.findings()).contains("belongs to another cluster, first");
         assertThat(TestCopy.keysIn(store)).hasSameElementsAs(copy.keys());
 
-        CompletableFuture<Long> taken = second.ownership().takeOver();
+        CompletableFuture<Long> taken = second.ownership().takeOver(time.nowMs(), 0);
         time.advance(10 * INTERVAL_MS);
 
         assertThat(taken).isCompleted();
@@ -160,7 +161,7 @@ class StoreOwnershipTest {
         assertThat(node.findings()).contains("recovered from a lost majority");
         assertThat(TestCopy.keysIn(store)).hasSameElementsAs(forgotten.keys());
 
-        var _ = node.ownership().takeOver();
+        var _ = node.ownership().takeOver(time.nowMs(), 0);
         time.advance(10 * INTERVAL_MS);
 
         assertThat(node.findings()).isEmpty();

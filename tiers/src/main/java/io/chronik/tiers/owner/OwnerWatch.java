@@ -1,0 +1,93 @@
+package io.chronik.tiers.owner;
+
+import io.chronik.objectstore.Content;
+import io.chronik.objectstore.ObjectStore;
+import io.chronik.tiers.backup.point.BackupPoints;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds out whether the cluster that owns a store is alive, by waiting for it to write (ADR 0130). An owner counts as
+/// gone after a silence, which may have begun before the watch. Both ends of that part are read from the store's
+/// clock, so no two clocks are compared. Blocks, and throws `StoreFailure`.
+public final class OwnerWatch {
+    static final String BACKUPS = "backups/";
+
+    private static final String PROBE = "checks/clock";
+    private static final long POLL_MS = 500;
+
+    /// For a slow request, or the election of another controller.
+    private static final long MARGIN_MS = 5_000;
+
+    /// An earlier release shows itself only by a point or its renewal, by default this often.
+    private static final long MAX_POINT_PERIOD_MS = 75_000;
+
+    private final ObjectStore store;
+    private final long intervalMs;
+
+    public interface Pause {
+        /// Returns after `pauseMs`, and false to end the watch. It ends by itself after `leftMs`.
+        boolean await(long pauseMs, long leftMs) throws InterruptedException;
+    }
+
+    private record Signs(List<ObjectStore.Entry> objects, Optional<Heartbeat> heartbeat) {
+        List<String> keys() {
+            return objects.stream().map(ObjectStore.Entry::key).toList();
+        }
+    }
+
+    /// `intervalMs` is assumed as the backup interval of an owner that writes no heartbeat.
+    public OwnerWatch(ObjectStore store, long intervalMs) {
+        this.store = store;
+        this.intervalMs = intervalMs;
+    }
+
+    /// The id of the owner, if it has written during the watch.
+    public Optional<String> liveOwner(Pause pause) throws InterruptedException {
+        long nowMs = storeTimeMs();
+        Signs first = signs();
+        List<OwnerMarker> owners = OwnerMarker.newest(first.keys());
+        if (owners.isEmpty()) return Optional.empty();
+        OwnerMarker owner = owners.getFirst();
+        long lastMs = first.objects.stream()
+                .mapToLong(ObjectStore.Entry::modifiedMs)
+                .max()
+                .orElseThrow();
+        long silentMs = lastMs < 0 ? 0 : Math.max(0, nowMs - lastMs);
+        for (long leftMs = patienceMs(first, owner) - silentMs;
+                leftMs > 0 && pause.await(POLL_MS, leftMs);
+                leftMs -= POLL_MS) {
+            if (!signs().equals(first)) return Optional.of(owner.clusterId());
+        }
+        return Optional.empty();
+    }
+
+    private long patienceMs(Signs signs, OwnerMarker owner) {
+        return MARGIN_MS
+                + signs.heartbeat
+                        .filter(beat -> beat.generation() >= owner.generation())
+                        .map(beat -> 2 * beat.periodMs())
+                        .orElse(Math.min(intervalMs / 4, MAX_POINT_PERIOD_MS));
+    }
+
+    /// -1 if the store does not tell. The probe stays, because other nodes use it at the same time.
+    private long storeTimeMs() {
+        BackupPoints.await(store.put(PROBE, Content.of(new byte[1])));
+        return BackupPoints.await(store.listAll(PROBE)).stream()
+                .mapToLong(ObjectStore.Entry::modifiedMs)
+                .min()
+                .orElse(-1);
+    }
+
+    private Signs signs() {
+        var listings = Stream.of(OwnerMarker.PREFIX, BACKUPS, Heartbeat.KEY)
+                .map(store::listAll)
+                .toList();
+        Optional<Heartbeat> heartbeat = BackupPoints.await(Heartbeat.read(store));
+        return new Signs(
+                listings.stream()
+                        .flatMap(listing -> BackupPoints.await(listing).stream())
+                        .toList(),
+                heartbeat);
+    }
+}
