@@ -241,6 +241,7 @@ public final class FileLogStore implements LogStore {
             highWatermarks.forget(topicId, partition);
             if (!disk.exists(from)) return;
             disk.rename(from, to);
+            disk.syncDirectory(services.partitions().directory());
             LOG.atWarn().addKeyValue("from", from).addKeyValue("to", to).log("partition quarantined");
         } catch (IOException e) {
             throw LogFailure.of("quarantine of " + from, e);

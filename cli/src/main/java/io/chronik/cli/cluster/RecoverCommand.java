@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
             "Make a working cluster from the nodes that survive a lost majority.",
             "Stop the surviving nodes first, and pass all their data directories to one run. The other nodes are"
                     + " removed, and can return only with empty data directories.",
-            "Records that only the lost nodes had are lost for good. Use --dry-run to see what survives."
+            "Records that only the lost nodes had are lost for good, unless they are in the object store."
+                    + " Use --dry-run to see what survives."
         },
         footer = {
             "",
@@ -85,6 +86,11 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--skip-probe", description = "Do not check at their addresses that the other nodes are down.")
     private boolean skipProbe;
 
+    @Option(
+            names = "--skip-backup",
+            description = "Keep the surviving logs even where the backup has more. Use it if the backup is lost.")
+    private boolean skipBackup;
+
     @Override
     public Integer call() {
         if (directories.isEmpty())
@@ -93,7 +99,7 @@ final class RecoverCommand implements Callable<Integer> {
         if (maxReplicationFactor < 1)
             throw new ParameterException(spec.commandLine(), "--max-replication-factor must be at least 1");
         var request = new ClusterRecovery.Request(
-                directories, dryRun, !skipProbe, maxReplicationFactor, System.currentTimeMillis());
+                directories, dryRun, !skipProbe, !skipBackup, maxReplicationFactor, System.currentTimeMillis());
         var formats = new InternalFormats(
                 new StoredOffsets(), new StoredTransactions(), new StoredSchemaIds(), new StoredShareStates());
         try (ClusterRecovery recovery = ClusterRecovery.prepare(request, formats)) {

@@ -75,7 +75,7 @@ final class RecoveryText {
     private static String loss(PartitionReport partition) {
         return switch (partition.status()) {
             case "in-sync" -> "nothing acknowledged with acks=all";
-            case "behind" -> "offsets from " + partition.endOffset() + " on";
+            case "behind", "from-store" -> "offsets from " + partition.endOffset() + " on";
             case "damaged" -> "damaged ranges, and offsets from " + partition.endOffset() + " on";
             default -> "all records (they were on nodes " + ids(partition.formerReplicas()) + ")";
         };

@@ -32,7 +32,9 @@ public record TiersImage(
     }
 
     public TiersImage withoutTopic(Uuid topicId) {
-        return logs.containsKey(topicId) ? withLogs(logs.minus(topicId)).with(restores.withoutTopic(topicId)) : this;
+        return logs.containsKey(topicId) || restores.topics().containsKey(topicId)
+                ? withLogs(logs.minus(topicId)).with(restores.withoutTopic(topicId))
+                : this;
     }
 
     /// A topic is restored from the trash, possibly with a new id.

@@ -45,7 +45,12 @@ public final class ClusterRecovery implements AutoCloseable {
 
     /// @param probes whether to check that the other nodes do not run
     public record Request(
-            List<Path> directories, boolean dryRun, boolean probes, int maxReplicationFactor, long nowMs) {}
+            List<Path> directories,
+            boolean dryRun,
+            boolean probes,
+            boolean usesBackup,
+            int maxReplicationFactor,
+            long nowMs) {}
 
     private record Planned(RecoveryPlan plan, StoredMetadata metadata, RecoveryReport report) {}
 
@@ -126,7 +131,10 @@ public final class ClusterRecovery implements AutoCloseable {
                     old.image(),
                     survivors,
                     new RecoveryPlanner.Options(
-                            recovered.generation(), request.nowMs(), request.maxReplicationFactor()));
+                            recovered.generation(),
+                            request.nowMs(),
+                            request.maxReplicationFactor(),
+                            request.usesBackup()));
             LogRepair.Result repairs = LogRepair.run(plan, stores.logs(), formats);
             planned = new Planned(
                     plan,

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -40,8 +41,8 @@ import org.apache.kafka.common.utils.Utils;
 ///    of a share group is cut off there in the same way.
 /// 4. The schema registry skips ids, because records may carry ids that it has lost.
 ///
-/// It never removes a record. Each step is durable before the next begins, and after a crash a new plan and a new
-/// repair complete the work.
+/// It never removes a record: a log that gives way to its copy in the object store is quarantined. Each step is
+/// durable before the next begins, and after a crash a new plan and a new repair complete the work.
 public final class LogRepair {
     static final int SCHEMA_ID_SKIP = 100_000;
 
@@ -92,6 +93,7 @@ public final class LogRepair {
         for (RecoveredPartition partition : plan.partitions()) {
             // The node would take a log that ends below its checkpoint offline, although it is the best one left.
             if (partition.log().damaged()) leader(partition).store().forgetHighWatermark(partition.id());
+            if (isFromStore(partition)) quarantine(partition.id());
         }
         forEach(isOf(Topic.TRANSACTION_STATE_TOPIC_NAME), this::readDecisions);
         forEach(partition -> !partition.log().open().isEmpty() && !isMirror(partition), this::endTransactions);
@@ -100,6 +102,16 @@ public final class LogRepair {
         forEach(isOf(Topic.SHARE_GROUP_STATE_TOPIC_NAME), this::rewindShareStates);
         forEach(isOf(InternalTopics.SCHEMAS), this::skipSchemaIds);
         return new Result(ended, transactionalIdCount, rewound, List.copyOf(groupsAtRisk));
+    }
+
+    /// The leader then starts as after a restore, and repairs an internal topic when it has loaded it.
+    private void quarantine(TopicIdPartition id) {
+        for (SurvivorLogs logs : survivors.values())
+            logs.store().quarantine(id.topicId(), id.partition(), logs.nowMs());
+    }
+
+    private static boolean isFromStore(RecoveredPartition partition) {
+        return partition.status() == RecoveredPartition.Status.FROM_STORE;
     }
 
     private void readDecisions(RecoveredPartition partition, PartitionLog log) throws IOException {
@@ -239,7 +251,7 @@ public final class LogRepair {
 
     private void forEach(Predicate<RecoveredPartition> wanted, Step step) throws IOException {
         for (RecoveredPartition partition : plan.partitions()) {
-            if (!wanted.test(partition)) continue;
+            if (!wanted.test(partition) || isFromStore(partition)) continue;
             try (PartitionLog log = leader(partition).open(partition.id())) {
                 step.run(partition, log);
                 if (log.view().durableEndOffset() == log.view().endOffset()) continue;

@@ -36,7 +36,7 @@ public record RecoveryReport(
 
     private static final int MAX_NAMES = 10;
 
-    /// @param status `in-sync`, `behind`, `damaged` or `no-replica`
+    /// @param status `in-sync`, `behind`, `damaged`, `from-store` or `no-replica`
     /// @param node the survivor whose log is kept
     public record PartitionReport(
             String topic,
@@ -76,6 +76,12 @@ public record RecoveryReport(
             warnings.add(
                     "Partition directories of no current topic: " + unknownCount
                             + ". Unless the topic is in the trash, the node moves them to quarantine/ and deletes them a day later.");
+        }
+        if (plan.partitions().stream().anyMatch(partition -> partition.status() == Status.FROM_STORE)) {
+            warnings.add(
+                    "Partitions shown as from-store continue from their copies in the object store, which this command"
+                            + " has not read. Their shorter logs move to quarantine/ for a day. Check the store first with"
+                            + " `chronik backup verify`. If the backup is lost, pass --skip-backup.");
         }
         groups(plan, repairs, warnings);
         transactions(plan, repairs, warnings);

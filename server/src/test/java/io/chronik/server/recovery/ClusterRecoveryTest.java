@@ -59,7 +59,7 @@ class ClusterRecoveryTest {
 
     private static ClusterRecovery prepare(boolean probes, Path... directories) {
         return ClusterRecovery.prepare(
-                new ClusterRecovery.Request(List.of(directories), false, probes, 5, 1_000), FORMATS);
+                new ClusterRecovery.Request(List.of(directories), false, probes, true, 5, 1_000), FORMATS);
     }
 
     private static void recover(Path... directories) throws IOException {

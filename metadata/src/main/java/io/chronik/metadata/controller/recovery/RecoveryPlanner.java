@@ -9,12 +9,14 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.RecoveryCommand;
+import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import io.chronik.metadata.controller.configs.ConfigAlteration;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
+import io.chronik.metadata.tier.RemoteLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +39,7 @@ public final class RecoveryPlanner {
     /// For leader epochs, partition epochs, and the epoch of the metadata quorum.
     public static final int EPOCH_SKIP = 10_000;
     /// For the metadata offset, from which node epochs are taken.
-    static final long OFFSET_SKIP = 100_000_000;
+    public static final long OFFSET_SKIP = 100_000_000;
 
     public static final long PRODUCER_ID_SKIP = 1_000_000_000;
 
@@ -50,11 +52,17 @@ public final class RecoveryPlanner {
 
     /// @param generation the number of this recovery, starting at 1
     /// @param maxReplicationFactor topics regrow to their former replication factor, or to this one if it is lower
-    public record Options(int generation, long nowMs, int maxReplicationFactor) {}
+    /// @param usesBackup whether a partition continues from its backup if that has more than the survivors
+    public record Options(int generation, long nowMs, int maxReplicationFactor, boolean usesBackup) {
+        public Options(int generation, long nowMs, int maxReplicationFactor) {
+            this(generation, nowMs, maxReplicationFactor, true);
+        }
+    }
 
     private final ClusterImage before;
     private final Map<Integer, Survivor> survivors = new TreeMap<>();
     private final Options options;
+    private final StoredCopies copies;
     private final List<RecoveredPartition> partitions = new ArrayList<>();
     private ClusterImage image;
 
@@ -62,6 +70,7 @@ public final class RecoveryPlanner {
         this.before = before;
         this.image = before;
         this.options = options;
+        this.copies = new StoredCopies(before, options.usesBackup());
         survivors.forEach(survivor -> this.survivors.put(survivor.nodeId(), survivor));
     }
 
@@ -86,6 +95,7 @@ public final class RecoveryPlanner {
         apply(new Command.AllocateProducerIds(-1, -1, before.nextProducerId() + PRODUCER_ID_SKIP));
         survivors.values().forEach(survivor -> register(survivor, index));
         new TreeMap<>(before.topicsByName()).values().forEach(this::recover);
+        copies.origins(partitions, options.nowMs()).forEach(this::apply);
         lost.forEach(this::remove);
         return new RecoveryPlan(image.at(index), partitions);
     }
@@ -170,7 +180,12 @@ public final class RecoveryPlanner {
                 leaderEpoch,
                 state.partitionEpoch() + EPOCH_SKIP,
                 uncleanEpoch);
-        return new RecoveredPartition(id, status(id, state, holders, log), state, after, best.nodeId(), log);
+        RemoteLog copy = copies.insteadOf(id, log).orElse(null);
+        if (copy == null)
+            return new RecoveredPartition(id, status(id, state, holders, log), state, after, best.nodeId(), log);
+        apply(new TierCommand.SetRemoteLog(id.topicId(), id.partition(), copy));
+        var stored = new Survivor.Log(copy.startOffset(), copy.endOffset(), copy.lastEpoch(), false, List.of());
+        return new RecoveredPartition(id, Status.FROM_STORE, state, after, best.nodeId(), stored);
     }
 
     /// The surviving replicas in order of preference, and then the survivors that have the partition's files although

@@ -7,11 +7,15 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.RemoteLog;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
@@ -119,6 +123,47 @@ class RecoveryPlannerTest {
                 .containsEntry(BalancerSettings.ENABLE, "false");
         assertThat(recoveredFrom(MetadataVersions.OPERATIONS).configOf(ClusterImage.ALL_NODES))
                 .doesNotContainKey(BalancerSettings.ENABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The copy ends at offset 100 in epoch 7. Its mode and compaction, the survivor's epoch and end, the result
+        "TIERED, false, -1, 0,   TIERED,   100",
+        "TIERED, false, 7,  120, TIERED,   120",
+        "BACKUP, false, -1, 0,   RESTORED, 100",
+        "BACKUP, false, 7,  99,  RESTORED, 100",
+        "BACKUP, false, 6,  120, RESTORED, 100",
+        "BACKUP, true,  7,  50,  LOADING,  100",
+        "BACKUP, false, 7,  100, BACKUP,   100",
+        "BACKUP, false, 8,  50,  BACKUP,   50",
+    })
+    void aPartitionContinuesFromItsCopyIfThatHasMoreThanTheSurvivors(
+            RemoteLog.Mode mode,
+            boolean compacted,
+            int epoch,
+            long endOffset,
+            RemoteLog.Mode newMode,
+            long newEndOffset) {
+        // Given
+        var copy = new RemoteLog(
+                1, mode, 0, 100, 7, 1, 1, Optional.of(new ObjectAddress("", "m")), List.of(), false, compacted, 1);
+        ClusterImage before = cluster(List.of(1, 2), List.of(2)).apply(new TierCommand.SetRemoteLog(TOPIC, 0, copy));
+
+        // When
+        RecoveryPlan plan = plan(before, survivor(1, epoch, endOffset));
+
+        // Then
+        assertThat(plan.partitions().getFirst().log().endOffset()).isEqualTo(newEndOffset);
+        assertThat(plan.image().tiers().remoteLog(TOPIC, 0).mode()).isEqualTo(newMode);
+        assertThat(plan.image().tiers().restores().endOffset(TOPIC, 0))
+                .isEqualTo(newEndOffset == endOffset ? Long.MAX_VALUE : newEndOffset);
+        var withoutBackup = new RecoveryPlanner.Options(1, 0, 2, false);
+        assertThat(RecoveryPlanner.plan(before, List.of(survivor(1, epoch, endOffset)), withoutBackup)
+                        .image()
+                        .tiers()
+                        .remoteLog(TOPIC, 0)
+                        .mode())
+                .isEqualTo(mode);
     }
 
     private static ClusterImage recoveredFrom(short metadataVersion) {
