@@ -4,6 +4,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.repair.SegmentRepair;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -95,6 +96,11 @@ final class LogExtent {
     /// A repair has added batches, whose leader epochs may have been unknown.
     void onRepaired(SegmentRepair repair) {
         epochs = repair.corrected(epochs).from(start());
+    }
+
+    void onPrepended(LogPrefix prefix, long startOffset) {
+        start = LogStart.confirmed(startOffset);
+        epochs = prefix.before(epochs).from(startOffset);
     }
 
     void skipTo(long newEndOffset) {

@@ -200,6 +200,12 @@ final class LogSegments {
         context.damage().report(new DamagedRange(baseOffset, 0, 0, baseOffset, endOffset));
     }
 
+    /// Adds a sealed segment that ends where the log's files begin.
+    void prepend(Segment first) {
+        rolled |= all.isEmpty();
+        keep(Stream.concat(Stream.of(first), all.stream()).toList());
+    }
+
     private long sizeOfSealed() {
         return all.isEmpty() ? 0 : sizeOf(all.subList(0, all.size() - 1));
     }

@@ -12,6 +12,7 @@ import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogView;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.sync.SyncTask;
@@ -130,6 +131,16 @@ public interface PartitionLog extends AutoCloseable {
     /// Advances and confirms the log start offset. It never moves back, and is durable when this
     /// returns. [#deleteOldSegments] later deletes the segments that are entirely below it.
     void advanceStartOffset(long startOffset);
+
+    /// The caller fills the result on a background thread, passes it to [#prepend], and closes it.
+    LogPrefix preparePrefix();
+
+    /// Durably lowers the start offset to that of `prefix`, but not below `lowestOffset`. Returns false, and changes
+    /// nothing, if the prefix no longer fits. The producer state stays as it is.
+    boolean prepend(LogPrefix prefix, long lowestOffset);
+
+    /// The batches below `endOffset` were restored from another log, so a producer with one of their ids starts anew.
+    void setRestoredEnd(long endOffset);
 
     /// Starts a leader epoch at the end offset (KIP-101). The epoch is stored with its first append at the latest.
     void beginEpoch(int leaderEpoch);

@@ -5,9 +5,11 @@ import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.read.LogState;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Prepares and applies the repairs of one log, one segment at a time (ADR 0120). [CompactionSwap] makes the
 /// replacement crash-safe. Owned by the log's lane.
@@ -87,6 +90,22 @@ final class RepairDriver {
                             false,
                             DamagedRange.Cause.MISMATCHED));
         }
+    }
+
+    /// The log must be durable. Recovery takes the higher of the two stored start offsets, so the last write decides.
+    void prepend(LogPrefix prefix, long startOffset, Supplier<LogCheckpoint> checkpoint) throws IOException {
+        synced.beforeSwap();
+        checkpoints.beforeSwap();
+        prefix.install().ifPresent(segments::prepend);
+        extent.onPrepended(prefix, startOffset);
+        context.damage().forgetBelow(startOffset);
+        OffsetCheckpoints files = OffsetCheckpoints.of(context.files());
+        files.writeEpochs(extent.epochs(), CheckpointFile.Sync.BEFORE_RENAME);
+        context.directory().sync();
+        checkpoint.get().write(context.disk(), context.directory(), CheckpointFile.Sync.BEFORE_RENAME);
+        context.directory().sync();
+        files.writeStart(extent.logStart());
+        checkpoints.onSwapped(0);
     }
 
     /// `before` describes the log, all of which is durable.

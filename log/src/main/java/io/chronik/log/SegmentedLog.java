@@ -33,6 +33,7 @@ import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.recovery.LogRecovery.Recovered;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
@@ -658,6 +659,41 @@ final class SegmentedLog implements PartitionLog {
         if (endOffset == 0) return;
         producers.onMissedBelow(endOffset);
         keepProducersBelow(extent.start());
+    }
+
+    // ---- Restored records ----
+
+    @Override
+    public LogPrefix preparePrefix() {
+        return new LogPrefix(view, settings);
+    }
+
+    @Override
+    public boolean prepend(LogPrefix prefix, long lowestOffset) {
+        checkWritable();
+        long startOffset = Math.max(prefix.baseOffset(), lowestOffset);
+        try {
+            if (startOffset >= extent.start()
+                    || repair.isRunning()
+                    || compaction.isBusy()
+                    || view.damaged()
+                    || !prefix.fits(view)) return false;
+            if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
+            if (!new StartSnapshot(context.files()).covers(extent.start())) keepProducersBelow(extent.start());
+            repair.prepend(prefix, startOffset, () -> image().checkpoint());
+        } catch (IOException e) {
+            throw broken("adding restored records to " + id(), e);
+        }
+        compaction.onTruncated(startOffset);
+        producers.admitFormer();
+        publish();
+        requestCheckpoint();
+        return true;
+    }
+
+    @Override
+    public void setRestoredEnd(long endOffset) {
+        producers.setRestoredEnd(endOffset);
     }
 
     // ---- Truncation ----

@@ -66,6 +66,18 @@ final class Following implements ReplicaRole {
         return leaderStart.reportedOffset();
     }
 
+    /// Whether the leader's log is known to start at or below `offset`. If not, it asks again.
+    boolean confirmLeaderHas(long offset) {
+        if (leaderStart.isReported() && leaderStart.reportedOffset() <= offset) return true;
+        exchangeStarts();
+        return false;
+    }
+
+    /// Replaces a waiting fetch with one that has this log's start offset, and is answered with the leader's.
+    void exchangeStarts() {
+        if (state == State.FETCHING) fetch(replica.log.view(), -1);
+    }
+
     private void become(State next) {
         state = next;
         pendingFetchId = NO_FETCH;
@@ -99,6 +111,10 @@ final class Following implements ReplicaRole {
     }
 
     private void fetch(LogView log) {
+        fetch(log, replica.highWatermark());
+    }
+
+    private void fetch(LogView log, long knownHighWatermark) {
         Assignment assignment = replica.assignment();
         state = State.FETCHING;
         pendingFetchId = replica.nextFetchId();
@@ -111,7 +127,7 @@ final class Following implements ReplicaRole {
                         log.endOffset(),
                         log.endOffset() == uncheckedEndOffset ? -1 : lastFetchedEpoch(log),
                         log.startOffset(),
-                        replica.highWatermark()));
+                        knownHighWatermark));
     }
 
     /// The leader epoch of the last record, or -1 if there is none. The log's latest epoch may have no records.

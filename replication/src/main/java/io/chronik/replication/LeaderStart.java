@@ -20,6 +20,7 @@ final class LeaderStart {
     private long doubtedMs = NEVER;
     private long nextCheckMs = Long.MIN_VALUE;
     private boolean isDisputed;
+    private boolean isReported;
 
     /// Clocks and metadata differ a little between nodes, so only a doubt of `patienceMs` is a dispute.
     LeaderStart(ReplicaState replica, long patienceMs) {
@@ -29,6 +30,11 @@ final class LeaderStart {
 
     void onReported(LogStart start) {
         reported = start;
+        isReported = true;
+    }
+
+    boolean isReported() {
+        return isReported;
     }
 
     long reportedOffset() {

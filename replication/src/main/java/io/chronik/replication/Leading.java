@@ -372,6 +372,16 @@ final class Leading implements ReplicaRole {
         return progress.maximalIsr();
     }
 
+    /// A follower may be about to adopt the higher start offset that this log had before.
+    void forgetFollowerStarts() {
+        progress.forgetStarts();
+    }
+
+    boolean isOnAllFollowersFrom(long offset) {
+        return replica.assignment().replicas().stream()
+                .allMatch(node -> node == replica.self || progress.hasFrom(node, offset));
+    }
+
     long lowWatermark() {
         return progress.lowWatermark(replica.log.view().startOffset());
     }

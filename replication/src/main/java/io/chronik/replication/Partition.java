@@ -10,6 +10,7 @@ import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.sync.DiskSyncer;
@@ -413,6 +414,36 @@ public final class Partition {
         LogView log = replica.log.view();
         if (log.endOffset() < firstOffset) replica.restartAt(firstOffset);
         else if (log.startOffset() < startOffset && log.durableEndOffset() >= startOffset) replica.startAt(startOffset);
+    }
+
+    /// See [PartitionLog#setRestoredEnd]. Call it before each assignment.
+    public void setRestoredEnd(long endOffset) {
+        if (!replica.isClosed()) replica.log.setRestoredEnd(endOffset);
+    }
+
+    /// Begins to return records of the served copy to the local log; see [PartitionLog#preparePrefix]. Empty for a
+    /// follower until its leader has them all, because it would delete them again.
+    public Optional<LogPrefix> preparePrefix() {
+        boolean isTurn = replica.role() instanceof Following following
+                ? following.confirmLeaderHas(replica.remote().startOffset())
+                : replica.role() instanceof Leading;
+        return isTurn && replica.remote().isServed() ? Optional.of(replica.log.preparePrefix()) : Optional.empty();
+    }
+
+    /// Returns whether the local log now starts earlier.
+    public boolean prepend(LogPrefix prefix) {
+        if (replica.isClosed()
+                || !replica.remote().isServed()
+                || !replica.log.prepend(prefix, replica.remote().startOffset())) return false;
+        replica.publish();
+        if (replica.role() instanceof Leading leading) leading.forgetFollowerStarts();
+        if (replica.role() instanceof Following following) following.exchangeStarts();
+        return true;
+    }
+
+    /// Whether this replica leads, and all others are in sync and have the records from `offset` on on their disks.
+    public boolean isOnAllReplicasFrom(long offset) {
+        return replica.role() instanceof Leading leading && leading.isOnAllFollowersFrom(offset);
     }
 
     // ---- Following ----

@@ -49,6 +49,7 @@ final class ReplicaProgress {
         private long nodeEpoch = UNKNOWN_EPOCH;
         private long durableEnd;
         private long startOffset;
+        private boolean isStartKnown;
         private long fetchedMs = NEVER;
 
         /// The leader's log end offset at the last fetch.
@@ -128,7 +129,19 @@ final class ReplicaProgress {
     /// Records the log start offset of `replica`. Call after [#advance].
     void keepsFrom(int replica, long startOffset) {
         Follower follower = followers.get(replica);
-        if (follower != null) follower.startOffset = startOffset;
+        if (follower == null) return;
+        follower.startOffset = startOffset;
+        follower.isStartKnown = true;
+    }
+
+    void forgetStarts() {
+        followers.values().forEach(follower -> follower.isStartKnown = false);
+    }
+
+    /// Whether `replica` is in sync, and has said since [#forgetStarts] that its log starts at or below `offset`.
+    boolean hasFrom(int replica, long offset) {
+        Follower follower = followers.get(replica);
+        return follower != null && isr.contains(replica) && follower.isStartKnown && follower.startOffset <= offset;
     }
 
     /// The lowest log start offset in the ISR. `ownStartOffset` is the leader's.

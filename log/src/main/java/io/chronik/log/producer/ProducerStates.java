@@ -43,6 +43,7 @@ public final class ProducerStates {
     private final VerifiedTransactions verified = new VerifiedTransactions();
     private final RejectedBatches rejectedBatches = new RejectedBatches();
     private boolean admitsFormer;
+    private long restoredEndOffset;
     private long lastEndedMirrored = RecordBatch.NO_PRODUCER_ID;
     /// Null unless [#countIn] was called.
     private @Nullable ProducerMemory memory;
@@ -244,7 +245,7 @@ public final class ProducerStates {
         if (mirrored && !BatchHeader.isTransactional(buffer, at) && !BatchHeader.isControl(buffer, at)) return;
         short epoch = BatchHeader.producerEpoch(buffer, at);
         ProducerEntry known = entries.get(producerId);
-        if (known == null) known = ProducerEntry.of(producerId, epoch);
+        if (known == null || (restoredEndOffset > 0 && isRestored(known))) known = ProducerEntry.of(producerId, epoch);
         verified.remove(producerId);
         rejectedBatches.remove(producerId);
         if (BatchHeader.isControl(buffer, at)) {
@@ -348,6 +349,20 @@ public final class ProducerStates {
         if (entries.size() == before) return;
         admitsFormer = true; // They may return with any sequence number.
         earlier.clear();
+    }
+
+    /// Forgets the producers that have written only below `endOffset`, now and whenever their id is used again.
+    public void setRestoredEnd(long endOffset) {
+        restoredEndOffset = endOffset;
+        admitsFormer = true;
+        if (entries.values().removeIf(this::isRestored)) recount();
+    }
+
+    private boolean isRestored(ProducerEntry entry) {
+        long lastOffset = Math.max(
+                entry.transactions().endedAt(),
+                entry.batches().isEmpty() ? -1 : entry.batches().getLast().lastOffset());
+        return entry.open() == null && lastOffset >= 0 && lastOffset < restoredEndOffset;
     }
 
     /// Accepts any first sequence number from unknown producers, which may come from a deleted topic of the same

@@ -4,6 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
@@ -11,6 +12,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.TopicIdPartition;
 
 /// Passes assignments from the metadata to the replicas, and notifies the [LeadershipListener]s of each new leader
 /// epoch. Both happen on the replica's lane.
@@ -48,12 +50,22 @@ final class RoleAssigner {
         RemoteLog log =
                 image.tiers().remoteLog(partition.id().topicId(), partition.id().partition());
         RemotePart remote = log.version() == 0 ? RemotePart.NONE : RemoteParts.of(partition.id(), log, storage);
+        long restoredEnd = restoredEnd(partition.id(), image);
         partition.lane().execute(() -> {
+            if (restoredEnd != Long.MAX_VALUE) partition.setRestoredEnd(restoredEnd);
             int epochBefore = partition.view().leaderEpoch();
             partition.assignRemote(remote);
             partition.assign(assignment);
             if (partition.view().leaderEpoch() != epochBefore && !partition.isLoading()) notifyListeners(partition);
         });
+    }
+
+    /// A recovery records its ends in the same way as a restore, but its producers go on.
+    private static long restoredEnd(TopicIdPartition id, ClusterImage image) {
+        TopicOrigin origin = image.tiers().restores().topics().get(id.topicId());
+        return origin == null || origin.restoredMs() == image.recovery().timeMs()
+                ? Long.MAX_VALUE
+                : image.tiers().restores().endOffset(id.topicId(), id.partition());
     }
 
     private void notifyListeners(Partition partition) {

@@ -4,6 +4,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.tiers.collect.CollectSettings;
 import io.chronik.tiers.copy.CopySettings;
 import io.chronik.tiers.read.ReadSettings;
+import io.chronik.tiers.upkeep.UpkeepSettings;
 
 /// The sizes and times of a seed's nodes. They are far smaller than a node accepts, so that a few seconds of data fill
 /// many objects, pages and caches.
@@ -25,7 +26,8 @@ record TierSizes(CopySettings copy, ReadSettings read, CollectSettings collect) 
                 DISK_PERCENT,
                 MIN_BACKOFF_MS,
                 MAX_BACKOFF_MS,
-                new CopySettings.Sizes(objectBytes, blockBytes, (int) chance.between(2, 12), objectBytes));
+                new CopySettings.Sizes(objectBytes, blockBytes, (int) chance.between(2, 12), objectBytes),
+                new UpkeepSettings(blockBytes, objectBytes, objectBytes / 2));
         ReadSettings read = new ReadSettings(
                 chance.between(1, 20) * blockBytes,
                 chance.between(500, 10_000),

@@ -1,9 +1,11 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
@@ -13,6 +15,8 @@ import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.WriteAccess;
+import io.chronik.tiers.upkeep.CheckSchedule;
+import io.chronik.tiers.upkeep.CopyUpkeep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,9 +27,12 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -49,6 +56,9 @@ public final class Copier implements AutoCloseable {
     private final Lane lane;
     private final CommitQueue commits;
     private final DiskRelief relief;
+    private final CheckSchedule checks;
+    private final AtomicInteger checkRequests = new AtomicInteger();
+    private final LongAdder repairedObjects = new LongAdder();
     private final Throttle throttle = new Throttle();
     private final Map<Partition, LedPartition> led = new LinkedHashMap<>();
     private final SequencedSet<LedPartition> awaitingTurn = new LinkedHashSet<>();
@@ -101,6 +111,7 @@ public final class Copier implements AutoCloseable {
         this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.holds());
         this.configured = image.get();
         this.settings = config.node(configured);
+        this.checks = new CheckSchedule(lane.nowMs(), generationOf(configured));
     }
 
     public void start() {
@@ -149,6 +160,39 @@ public final class Copier implements AutoCloseable {
                 .toList();
     }
 
+    /// Checks the objects of all partitions that this node leads. [#objectIssues()] shows it until that has ended.
+    public void checkObjects() {
+        checkRequests.incrementAndGet();
+        lane.execute(() -> {
+            if (isClosed) return;
+            advanceAll();
+            CheckSchedule.checkAll(upkeeps().toList(), settings.upkeep());
+            checkRequests.decrementAndGet();
+            advanceAll();
+        });
+    }
+
+    /// Of the partitions that this node leads.
+    public List<ObjectIssue> objectIssues() {
+        Stream<ObjectIssue> requested = checkRequests.get() == 0
+                ? Stream.empty()
+                : Stream.of(new ObjectIssue(ObjectIssue.Kind.UNCHECKED, 0, ""));
+        return ObjectIssue.merged(
+                Stream.concat(requested, published.stream().flatMap(partition -> partition.upkeep().issue().stream())));
+    }
+
+    public long repairedObjects() {
+        return repairedObjects.sum();
+    }
+
+    private Stream<CopyUpkeep> upkeeps() {
+        return led.values().stream().map(LedPartition::upkeep);
+    }
+
+    private static long generationOf(ClusterImage image) {
+        return image.tiers().claim().map(StoreClaim::generation).orElse(0L);
+    }
+
     /// Does not wait for the store. Uploads in flight are never committed.
     @Override
     public void close() {
@@ -166,6 +210,7 @@ public final class Copier implements AutoCloseable {
             lacksAccess = false;
             led.values().forEach(LedPartition::invalidatePlan);
         }
+        checks.onTick(this::upkeeps, settings.upkeep(), settings.backsUp(), generationOf(image.get()), lane.nowMs());
         advanceAll();
         checkDisk();
         lane.after(settings.tickMs(), this::tick);
@@ -238,6 +283,21 @@ public final class Copier implements AutoCloseable {
 
     int nodeId() {
         return nodeId;
+    }
+
+    CopyUpkeep newUpkeep(Partition partition) {
+        boolean imports = ports.stores().own().isPresent()
+                && image.get()
+                        .tiers()
+                        .restores()
+                        .topics()
+                        .containsKey(partition.id().topicId());
+        return new CopyUpkeep(lane, RemoteParts.logOf(partition.view()), imports, repairedObjects::add);
+    }
+
+    /// The readers of earlier releases expect that a manifest keeps the segments of its predecessor.
+    boolean mayMerge() {
+        return MetadataVersions.finalized(image.get()) >= MetadataVersions.FAULT_TOLERANCE;
     }
 
     CommitQueue commits() {

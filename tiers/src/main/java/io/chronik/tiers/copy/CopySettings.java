@@ -3,6 +3,7 @@ package io.chronik.tiers.copy;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.upkeep.UpkeepSettings;
 
 /// How a node copies the partitions that it leads.
 ///
@@ -24,7 +25,8 @@ public record CopySettings(
         int diskPercent,
         long minBackoffMs,
         long maxBackoffMs,
-        Sizes sizes) {
+        Sizes sizes,
+        UpkeepSettings upkeep) {
 
     /// @param recopySlackBytes a compacted partition is copied anew when its copy exceeds twice the log by this much
     public record Sizes(int objectBytes, int blockBytes, int pageSegments, long recopySlackBytes) {

@@ -6,6 +6,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.upkeep.CopyUpkeep;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,6 +39,10 @@ final class LedPartition {
     private final Backlog backlog = new Backlog();
     private final List<Deletion> deletions = new ArrayList<>(0);
 
+    private final CopyUpkeep upkeep;
+
+    private boolean isReplicated;
+    private boolean replacesCopy;
     private boolean isEnded;
     private boolean isPlanning;
     private boolean isCommitting;
@@ -82,6 +87,11 @@ final class LedPartition {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.retention = new RetentionGate(ports.holds(), partition, ports.lane(), this::invalidatePlan);
+        this.upkeep = copier.newUpkeep(partition);
+    }
+
+    CopyUpkeep upkeep() {
+        return upkeep;
     }
 
     boolean leads(PartitionView view) {
@@ -134,6 +144,10 @@ final class LedPartition {
         if (isEnded || isCommitting || log.version() < knownVersion || log.mode() == RemoteLog.Mode.LOADING) return;
         long nowMs = ports.lane().nowMs();
         if (view.servesLatest()) observe(view, log, nowMs, wallMs);
+        upkeep.onSeen(log);
+        if (log.mode() == RemoteLog.Mode.RESTORED
+                && log.startOffset() == view.log().startOffset()) checkReplicas(log);
+        else isReplicated = false;
         if (nowMs < commitAtMs || commitDeletions(view, log) || commitUploaded(log)) return;
         if (view.servesLatest() && !isPlanning && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
     }
@@ -145,6 +159,16 @@ final class LedPartition {
         CopyStatus published = status;
         if (published != null && published.endOffset() != log.endOffset()) publish(log);
         completeMs = backlog.completeMs();
+    }
+
+    private void checkReplicas(RemoteLog log) {
+        partition.lane().execute(() -> {
+            boolean hasAll = partition.isOnAllReplicasFrom(log.startOffset());
+            ports.lane().execute(() -> {
+                if (hasAll != isReplicated) planAtMs = Long.MIN_VALUE;
+                isReplicated = hasAll;
+            });
+        });
     }
 
     private boolean commitDeletions(PartitionView view, RemoteLog log) {
@@ -204,6 +228,7 @@ final class LedPartition {
                     .addKeyValue("endOffset", first.baseOffset())
                     .log("records were deleted locally before they were uploaded; the log has a gap there");
         }
+        if (replacesCopy) upkeep.onReplaced();
         wholeCopyFailed = false;
         dueSinceMs = -1;
         onSuccess();
@@ -249,6 +274,7 @@ final class LedPartition {
 
     private boolean needsPlan(PartitionView view, RemoteLog log, long nowMs) {
         return nowMs >= planAtMs
+                || (queued == null && nowMs >= transferAtMs && isUpkeepDue(false, nowMs))
                 || view.lastStableOffset() != plannedStableEnd
                 || view.log().startOffset() != plannedLocalStart
                 || view.tiered() != plannedTiered
@@ -266,6 +292,9 @@ final class LedPartition {
         Set<Situation.Flag> flags = EnumSet.noneOf(Situation.Flag.class);
         if (checksRetention) flags.add(Situation.Flag.RETENTION_CHECK_DUE);
         if (isTransferring) flags.add(Situation.Flag.UPLOADING);
+        if (upkeep.isRecopyDue()) flags.add(Situation.Flag.DAMAGED);
+        if (isReplicated) flags.add(Situation.Flag.REPLICATED);
+        if (failure == null && !view.log().damaged() && copier.mayMerge()) flags.add(Situation.Flag.MAY_MERGE);
         if (wholeCopyFailed) flags.add(Situation.Flag.WHOLE_COPY_FAILED);
         if (copier.isDiskFilling()) flags.add(Situation.Flag.DISK_FILLING);
         boolean isInherited =
@@ -297,12 +326,13 @@ final class LedPartition {
         pendingBytes = plan.pendingBytes();
         queued = null;
         long nowMs = ports.lane().nowMs();
-        switch (plan.step()) {
+        Step step = givesWayToUpkeep(plan.step(), planned, nowMs) ? new Step.Upkeep() : plan.step();
+        switch (step) {
             case Step.Change(RemoteLog next) -> {
                 retentionAtMs = Long.MIN_VALUE; // Until a check finds nothing to do.
                 commit(planned.log(), next);
             }
-            case Step.Copy _, Step.Load _ -> enqueue(new Transfer(planned, plan.step()), nowMs);
+            case Step.Copy _, Step.Load _, Step.Upkeep _ -> enqueue(new Transfer(planned, step), nowMs);
             case Step.Wait(long delayMs) -> {
                 if (planAtMs > nowMs && delayMs < planAtMs - nowMs) planAtMs = nowMs + delayMs;
                 if (!isTransferring && dueSinceMs >= 0) {
@@ -312,6 +342,19 @@ final class LedPartition {
             }
         }
         publish(planned.log());
+    }
+
+    private boolean givesWayToUpkeep(Step step, Situation planned, long nowMs) {
+        if (step instanceof Step.Change || (step instanceof Step.Copy copy && copy.extent() != Step.Extent.APPEND))
+            return false;
+        return RemoteLogs.matches(planned.log(), planned.view().log())
+                && isUpkeepDue(!(step instanceof Step.Wait), nowMs);
+    }
+
+    private boolean isUpkeepDue(boolean isOtherDue, long nowMs) {
+        return !isTransferring
+                && nowMs >= upkeep.dueAtMs(isOtherDue)
+                && ports.access().generation().isPresent();
     }
 
     void onPlanningFailed(Throwable cause) {
@@ -346,6 +389,9 @@ final class LedPartition {
         queued = null;
         if (transfer == null || !isCurrent(transfer.planned)) return false;
         Situation planned = transfer.planned;
+        replacesCopy = transfer.step instanceof Step.Copy(Step.Extent extent, long _) && extent != Step.Extent.APPEND;
+        if (transfer.step instanceof Step.Upkeep) return startUpkeep(transfer);
+        upkeep.onOtherTransfer();
         if (transfer.step instanceof Step.Copy copy) {
             OptionalLong generation = ports.access().generation();
             if (generation.isEmpty()) {
@@ -361,6 +407,22 @@ final class LedPartition {
                 onSuccess();
             });
         }
+        return true;
+    }
+
+    private boolean startUpkeep(Transfer transfer) {
+        OptionalLong generation = ports.access().generation();
+        if (generation.isEmpty()) {
+            copier.onNoAccess();
+            return false;
+        }
+        RemoteLog base = transfer.planned.log();
+        var writer = new UpkeepWriter(ports, partition, transfer.planned, generation.getAsLong(), copier::throttle);
+        whenTransferred(
+                upkeep.start(writer.context()),
+                transfer.step,
+                result -> result.ifPresent(imported -> uploaded =
+                        new Uploaded(base, RemoteLogs.withManifest(base, imported.address()), imported.manifest())));
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import io.chronik.tiers.store.WriteAccess;
+import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.security.SecureRandom;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -96,7 +97,9 @@ public final class NodeCopier implements TierPart {
                     (int) number.applyAsLong("chronik.storage.disk.percent"),
                     MIN_BACKOFF_MS,
                     MAX_BACKOFF_MS,
-                    CopySettings.Sizes.DEFAULTS);
+                    CopySettings.Sizes.DEFAULTS,
+                    UpkeepSettings.withInterval(
+                            Math.min(backupIntervalMs, number.applyAsLong("chronik.storage.cleanup.interval.ms"))));
         }
 
         @Override

@@ -75,6 +75,12 @@ final class Planner {
             if (stableEnd <= localStart) return emptied();
             return new Step.Copy(topic.holdsState() ? Step.Extent.WHOLE : Step.Extent.RESTART, stableEnd);
         }
+        if (now.has(Situation.Flag.DAMAGED)) {
+            if (stableEnd <= localStart) return emptied();
+            boolean restarts = now.has(Situation.Flag.WHOLE_COPY_FAILED) && !topic.holdsState();
+            if (stableEnd >= log.endOffset())
+                return new Step.Copy(restarts ? Step.Extent.RESTART : Step.Extent.WHOLE, stableEnd);
+        }
         if (topic.log().compaction().enabled() && !log.compacted()) return new Step.Change(RemoteLogs.asCompacted(log));
         if (isBloated()) return new Step.Copy(Step.Extent.WHOLE, stableEnd);
         if (isPending()) {
@@ -113,6 +119,8 @@ final class Planner {
     private Step ofServed() {
         RemoteLog switched = switched();
         if (switched.mode() != log.mode()) return new Step.Change(switched);
+        if (now.has(Situation.Flag.DAMAGED) && log.startOffset() == local.startOffset() && stableEnd >= log.endOffset())
+            return new Step.Copy(Step.Extent.WHOLE, stableEnd);
         boolean checksRetention =
                 log.startOffset() < local.startOffset() && (hasHole() || now.has(Situation.Flag.RETENTION_CHECK_DUE));
         if (checksRetention) {
@@ -130,7 +138,10 @@ final class Planner {
     private RemoteLog switched() {
         if (log.mode() == RemoteLog.Mode.RESTORED) {
             if (isToBeTiered()) return RemoteLogs.withMode(log, RemoteLog.Mode.TIERED);
-            return log.startOffset() == local.startOffset() ? RemoteLogs.withMode(log, RemoteLog.Mode.BACKUP) : log;
+            boolean isReplicated = log.isEmpty() || now.has(Situation.Flag.REPLICATED);
+            return isReplicated && log.startOffset() == local.startOffset()
+                    ? RemoteLogs.withMode(log, RemoteLog.Mode.BACKUP)
+                    : log;
         }
         if (topic.isEnabled()) return log;
         if (!topic.deleteOnDisable()) return RemoteLogs.withMode(log, RemoteLog.Mode.RESTORED);

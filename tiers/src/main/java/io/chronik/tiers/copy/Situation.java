@@ -37,6 +37,12 @@ record Situation(
         DISK_FILLING,
         UPLOADING,
         RETENTION_CHECK_DUE,
+        /// The copy has damage that only a new one repairs.
+        DAMAGED,
+        /// An upload may write small segments again.
+        MAY_MERGE,
+        /// All replicas have all records of a restored copy.
+        REPLICATED,
         /// A whole copy has failed, and no upload has succeeded since.
         WHOLE_COPY_FAILED
     }

@@ -13,6 +13,9 @@ sealed interface Step {
     /// Reads the manifest, which retention needs.
     record Load() implements Step {}
 
+    /// Checks, repairs or imports objects of the copy.
+    record Upkeep() implements Step {}
+
     /// Nothing is due within `delayMs`, unless the partition changes.
     record Wait(long delayMs) implements Step {}
 

@@ -15,6 +15,8 @@ import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
+import io.chronik.tiers.format.SegmentContent;
+import io.chronik.tiers.upkeep.MergePolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -129,7 +131,32 @@ final class Upload {
         // After a gap, nothing is known about the transactions before it.
         if (appends() && fromOffset == base.endOffset()) open = base.open();
         sources.addAll(local.segmentsFrom(fromOffset));
+        if (appends() && fromOffset == base.endOffset() && planned.has(Situation.Flag.MAY_MERGE)) merge();
         next();
+    }
+
+    /// Begins earlier, so that the first object replaces small ones of the same local segment.
+    private void merge() {
+        if (sources.isEmpty() || (base.compacted() && fromOffset < local.sealedEndOffset())) return;
+        long lowestOffset = Math.max(base.startOffset(), local.startOffset());
+        for (SegmentInfo segment : local.segmentsFrom(local.startOffset())) {
+            if (segment.nextOffset() <= fromOffset) lowestOffset = Math.max(lowestOffset, segment.nextOffset());
+        }
+        long pendingBytes = RemoteLogs.bytesFrom(local, fromOffset);
+        long addedBytes = Math.min(
+                sources.getFirst().sizeBytes(), pendingBytes - RemoteLogs.bytesFrom(local, step.limitOffset()));
+        List<RemoteSegment> merged = MergePolicy.merged(
+                manifest.segments(),
+                lowestOffset,
+                addedBytes,
+                planned.node().upkeep().smallBytes(),
+                sizes.objectBytes());
+        if (merged.isEmpty()) return;
+        long baseOffset = merged.getFirst().baseOffset();
+        if (RemoteLogs.bytesFrom(local, baseOffset) - pendingBytes != RemoteLogs.sizeBytes(merged)) return;
+        manifest = manifest.before(baseOffset);
+        endOffset = baseOffset;
+        open = List.of();
     }
 
     private void next() throws IOException {
@@ -199,6 +226,7 @@ final class Upload {
     }
 
     private void finish() {
+        if (endOffset < fromOffset) throw new Abandoned("The log changed while its small objects were merged.");
         requireFewOpen();
         if (manifest.canFillPage(sizes.pageSegments())) {
             String key = key(manifest.tail().getFirst().baseOffset(), ObjectKey.Kind.PAGE);

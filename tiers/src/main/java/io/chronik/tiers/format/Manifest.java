@@ -85,6 +85,16 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
                 epochs.from(startOffset));
     }
 
+    /// Drops the segments that end above `endOffset`, for others with the same batches. The epochs stay.
+    public Manifest before(long endOffset) {
+        int pageCount = firstAbove(pages, Page::endOffset, endOffset);
+        List<RemoteSegment> rest = pageCount < pages.size() ? pages.get(pageCount).segments : tail;
+        return new Manifest(
+                pages.subList(0, pageCount),
+                rest.subList(0, firstAbove(rest, RemoteSegment::endOffset, endOffset)),
+                epochs);
+    }
+
     @Override
     public String toString() {
         return "Manifest[pages=" + pages.size() + ", tail=" + tail.size() + "]";

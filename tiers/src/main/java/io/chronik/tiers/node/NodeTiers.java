@@ -1,12 +1,8 @@
 package io.chronik.tiers.node;
 
-import io.chronik.objectstore.ObjectStore;
-import java.util.OptionalLong;
-import io.chronik.tiers.store.WriteAccess;
-import io.chronik.tiers.backup.BackupSettings;
-import io.chronik.tiers.owner.HeartbeatWriter;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
@@ -15,12 +11,15 @@ import io.chronik.replication.RemotePart;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
+import io.chronik.tiers.backfill.NodeBackfill;
+import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.NodeBackup;
 import io.chronik.tiers.backup.StoredRoots;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.collect.NodeCollector;
 import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.copy.NodeCopier;
+import io.chronik.tiers.owner.HeartbeatWriter;
 import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.RestoreReports;
@@ -31,9 +30,11 @@ import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
+import io.chronik.tiers.store.WriteAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -46,6 +47,7 @@ public final class NodeTiers implements TierPart {
     private final NodeCollector access;
     private final RemoteReads reads;
     private final Copier copier;
+    private final NodeBackfill backfill;
     private final Optional<NodeBackup> backup;
 
     public NodeTiers(ClusterContext cluster) {
@@ -57,11 +59,12 @@ public final class NodeTiers implements TierPart {
         BackupRoots backups = roots.isPresent() ? roots.get() : _ -> CompletableFuture.completedFuture(null);
         access = add(new NodeCollector(cluster, stores, backups));
         stores.own().ifPresent(own -> add(heartbeats(cluster, own, access)));
-copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
+        copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
         backup = roots.map(own -> add(new NodeBackup(cluster, stores.of(""), access, copier, own)));
         backup.ifPresent(part -> cluster.node().health().add(part::findings));
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
         cluster.node().health().add(() -> RestoreReports.findings(cluster));
+        backfill = add(new NodeBackfill(cluster, stores));
         reads = add(new NodeReads(cluster, stores, manifests)).reads();
         add(new TierPart() {
             @Override
@@ -79,9 +82,13 @@ copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
 
     private static HeartbeatWriter heartbeats(ClusterContext cluster, ObjectStore store, WriteAccess access) {
         BackupSettings backup = BackupSettings.of(cluster.node().config().settings());
-        return new HeartbeatWriter(cluster.node().lanes().lane("store-heartbeat"), store,
-            () -> cluster.metadata().controllerId() == cluster.nodeId() ? access.generation() : OptionalLong.empty(),
-            new HeartbeatWriter.Settings(backup.enabled(), backup.intervalMs(), backup.retentionMs()));
+        return new HeartbeatWriter(
+                cluster.node().lanes().lane("store-heartbeat"),
+                store,
+                () -> cluster.metadata().controllerId() == cluster.nodeId()
+                        ? access.generation()
+                        : OptionalLong.empty(),
+                new HeartbeatWriter.Settings(backup.enabled(), backup.intervalMs(), backup.retentionMs()));
     }
 
     /// Does no I/O.
@@ -100,7 +107,7 @@ copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
     }
 
     public StorageParts parts() {
-        return new StorageParts(url, meter, copier, reads, access, () -> backup.flatMap(NodeBackup::status));
+        return new StorageParts(url, meter, copier, reads, access, backfill, () -> backup.flatMap(NodeBackup::status));
     }
 
     public RemoteReads reads() {

@@ -119,7 +119,8 @@ final class TieredLog implements LogView {
                 if (segment.baseOffset() >= endOffset) return false;
                 if (segment.abortedFrom() < toOffset) {
                     for (var abort : context.cache().index(partition, segment).aborts()) {
-                        boolean isInRange = abort.markerOffset() >= fromOffset && abort.markerOffset() < endOffset;
+                        // A segment of a newer manifest can repeat markers, if it is a merged one.
+                        boolean isInRange = abort.markerOffset() >= offset && abort.markerOffset() < endOffset;
                         if (isInRange && abort.firstOffset() < toOffset)
                             found.add(new AbortedTransaction(abort.producerId(), abort.firstOffset()));
                     }

@@ -4,6 +4,8 @@ import io.chronik.admin.storage.StorageStatus.LocalLog;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.TieringConfig;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.TiersImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.feature.ClusterContext;
@@ -22,6 +24,8 @@ import org.apache.kafka.common.TopicIdPartition;
 ///
 /// @param parts empty if the node does not use an object store
 public record NodeStorageStatus(ClusterContext cluster, Optional<StorageParts> parts) {
+    private static final String BACKUP = "chronik.backup.enable";
+
     public Optional<String> url() {
         return parts.flatMap(StorageParts::url);
     }
@@ -43,11 +47,34 @@ public record NodeStorageStatus(ClusterContext cluster, Optional<StorageParts> p
     private List<String> storeProblems() {
         List<String> problems = new ArrayList<>();
         parts.ifPresent(used -> problems.addAll(used.collector().findings()));
+        parts.ifPresent(used ->
+                used.copier().objectIssues().forEach(issue -> issue.problem().ifPresent(problems::add)));
+        parts.ifPresent(used -> used.backfill().problem().ifPresent(problems::add));
+        if (cluster.metadata().controllerId() == cluster.nodeId())
+            withoutBackup().ifPresent(problems::add);
         if (url().isEmpty() && hasTieredTopics(cluster.metadata().image())) {
             problems.add("The cluster has tiered topics, but this node has no " + TieringConfig.STORAGE_URL
                     + ", so it can neither upload nor read their old records. Restart it with that setting.");
         }
         return problems;
+    }
+
+    /// Whoever restores a backup has relied on one, and may take the new cluster for protected.
+    private Optional<String> withoutBackup() {
+        if (cluster.node().config().settings().isSet(BACKUP)) return Optional.empty();
+        TiersImage tiers = cluster.metadata().image().tiers();
+        return tiers.restores()
+                .cluster()
+                .map(restore -> "This cluster was restored from " + restore.url())
+                .or(() -> tiers.logs().values().stream()
+                        .flatMap(logs -> logs.values().stream())
+                        .flatMap(log -> log.manifest().stream())
+                        .map(ObjectAddress::url)
+                        .filter(url -> !url.isEmpty())
+                        .findFirst()
+                        .map(url -> "This cluster reads restored topics from " + url))
+                .map(fact -> fact + ", and has no backup of its own. Set " + TieringConfig.STORAGE_URL + " and "
+                        + BACKUP + "=true on all nodes, or " + BACKUP + "=false if it needs none.");
     }
 
     private static boolean hasTieredTopics(ClusterImage image) {

@@ -1,6 +1,7 @@
 package io.chronik.tiers.status;
 
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.admin.storage.StorageStatus.LocalLog;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.objectstore.StoreFailure;
@@ -8,7 +9,9 @@ import io.chronik.objectstore.StoreMeter;
 import io.chronik.server.metrics.MetricFamilies;
 import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.tiers.collect.CollectorStatus;
+import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.read.RemoteReads;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +33,30 @@ final class StorageMetrics {
         requests(families, parts.map(StorageParts::meter));
         cache(families, parts.map(used -> used.reads().stats()));
         cleanup(families, parts.map(used -> used.collector().collector().status()));
+        objects(families, parts.map(StorageParts::copier));
         backup(families, parts.flatMap(used -> used.backup().get()));
+    }
+
+    private static void objects(MetricFamilies families, Optional<Copier> copier) {
+        add(
+                families.counter(
+                        PREFIX + "repaired_objects", "Missing or damaged objects that this node has uploaded again."),
+                copier,
+                Copier::repairedObjects);
+        Family partitions = families.gauge(
+                PREFIX + "unreliable_partitions",
+                "Partitions that this node leads whose objects are `unchecked`, `repairing`, `lost`, or `foreign`"
+                        + " (in the store that they were restored from).",
+                "kind");
+        if (copier.isEmpty()) return;
+        List<ObjectIssue> issues = copier.get().objectIssues();
+        for (ObjectIssue.Kind kind : ObjectIssue.Kind.values())
+            partitions.add(
+                    issues.stream()
+                            .filter(issue -> issue.kind() == kind)
+                            .mapToLong(ObjectIssue::partitions)
+                            .sum(),
+                    label(kind));
     }
 
     private static void topics(

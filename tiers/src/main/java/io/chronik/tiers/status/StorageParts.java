@@ -2,6 +2,7 @@ package io.chronik.tiers.status;
 
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.objectstore.StoreMeter;
+import io.chronik.tiers.backfill.NodeBackfill;
 import io.chronik.tiers.collect.NodeCollector;
 import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.read.RemoteReads;
@@ -17,4 +18,5 @@ public record StorageParts(
         Copier copier,
         RemoteReads reads,
         NodeCollector collector,
+        NodeBackfill backfill,
         Supplier<Optional<BackupStatus>> backup) {}

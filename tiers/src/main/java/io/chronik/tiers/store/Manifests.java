@@ -3,6 +3,7 @@ package io.chronik.tiers.store;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import java.util.ArrayList;
@@ -141,7 +142,13 @@ public final class Manifests {
         try {
             ObjectStore store = stores.of(address.url());
             ObjectAddress absolute = new ObjectAddress(store.url(), address.key());
-            return store.get(address.key()).thenApply(bytes -> decoder.apply(bytes, absolute));
+            return store.find(address.key())
+                    .thenApply(found -> decoder.apply(
+                            found.orElseThrow(() -> new StoreFailure(
+                                    StoreFailure.Kind.NO_SUCH_OBJECT,
+                                    "Cannot read " + store.url() + "/" + address.key()
+                                            + ": the object does not exist.")),
+                            absolute));
         } catch (RuntimeException noStore) {
             return CompletableFuture.failedFuture(noStore);
         }

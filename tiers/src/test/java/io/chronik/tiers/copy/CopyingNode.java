@@ -45,6 +45,7 @@ import io.chronik.tiers.format.SegmentIndex;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.WriteAccess;
+import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
 
     final VirtualTime time = new VirtualTime();
     final MemoryStore store = new MemoryStore();
+    final MemoryStore source = new MemoryStore("s3://memory/source");
     final List<Partition> partitions = new ArrayList<>();
     final List<CopyCommit> requests = new ArrayList<>();
     final List<CopyCommit.Outcome> outcomes = new ArrayList<>();
@@ -97,6 +99,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     CopySettings.Sizes sizes = new CopySettings.Sizes(1 << 20, 2 * BATCH_BYTES, 3, 0);
     LogSettings log =
             TestSettings.segmentBytes(PER_SEGMENT * BATCH_BYTES).withRetention(new RetentionSettings(true, -1, -1));
+    UpkeepSettings upkeep = UpkeepSettings.withInterval(Long.MAX_VALUE);
     boolean copyDisabled;
     boolean deleteOnDisable;
     long lagMs;
@@ -343,7 +346,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     @Override
     public final CopySettings node(ClusterImage current) {
         return new CopySettings(
-                TICK_MS, TASK_MS, UPLOAD_MS, backupIntervalMs, 10, bytesPerSecond, 75, 500, 8_000, sizes);
+                TICK_MS, TASK_MS, UPLOAD_MS, backupIntervalMs, 10, bytesPerSecond, 75, 500, 8_000, sizes, upkeep);
     }
 
     @Override
@@ -359,7 +362,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
 
     @Override
     public final ObjectStore of(String url) {
-        return store;
+        return url.equals(source.url()) ? source : store;
     }
 
     @Override

@@ -205,8 +205,8 @@ public final class ClusterPlanner {
                             + " recovery point may be committed in some partitions and aborted or missing in others.");
         }
         if (!source.isOwnStore())
-            notes.add("Old records are read from " + source.url()
-                    + ". Keep that store until retention has deleted them.");
+            notes.add("Old records are read from " + source.url() + ". Keep that store until this cluster has"
+                    + " copied them, which `chronik storage status` shows.");
         return notes;
     }
 

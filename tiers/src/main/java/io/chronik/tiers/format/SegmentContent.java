@@ -1,11 +1,9 @@
-package io.chronik.tiers.copy;
+package io.chronik.tiers.format;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.objectstore.Content;
-import io.chronik.tiers.format.SegmentBuilder;
-import io.chronik.tiers.format.SegmentIndex;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +13,11 @@ import java.util.Iterator;
 
 /// A segment object whose batches are still in the local log. Each attempt reads them again, one block at a time, so
 /// a slow store keeps neither a file open nor much in memory. A block that is not what the scan saw fails the upload.
-final class SegmentContent implements Content {
+public final class SegmentContent implements Content {
     private final LogView log;
     private final SegmentBuilder.Built built;
 
-    SegmentContent(LogView log, SegmentBuilder.Built built) {
+    public SegmentContent(LogView log, SegmentBuilder.Built built) {
         this.log = log;
         this.built = built;
     }
