@@ -41,7 +41,7 @@ public record RemoteLog(
         BACKUP,
         /// The topic has `remote.storage.enable=true`. The copy is the older part of the log.
         TIERED,
-        /// The copy is the older part of the log until retention removes it, although the topic is not tiered.
+        /// The copy is the older part of the log until the replicas have it, although the topic is not tiered.
         RESTORED,
         /// The leader must download the copy before it leads.
         LOADING;

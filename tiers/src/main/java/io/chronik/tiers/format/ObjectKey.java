@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 
-/// The key of a segment, a page or a manifest. An object is never overwritten, because `id` is random.
+/// The key of a segment, a page or a manifest. `id` is random, so a key never gets other records.
 ///
 ///     topics/TOPIC_ID/PARTITION/BASE_OFFSET-LEADER_EPOCH-GENERATION-ID.KIND
 ///
