@@ -80,6 +80,7 @@ class StoreClaimTest {
                         Files.createDirectories(directory.resolve("store"))
                                 .toUri()
                                 .toString())
+                .set("chronik.backup.retention.ms", "0")
                 .set("chronik.storage.cleanup.interval.ms", "1000");
     }
 

@@ -26,5 +26,6 @@ public enum Situation {
     /// A leader recognized a retried batch that was never in its local log.
     RETRY_AFTER_TAIL_COPY,
     UNCLEAN_LEADER_BEHIND_COPY,
+    SEGMENTS_MERGED,
     GARBAGE_COLLECTED
 }

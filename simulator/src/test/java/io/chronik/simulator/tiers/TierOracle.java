@@ -163,6 +163,10 @@ final class TierOracle implements SimulatedBucket.Listener {
         for (RemoteSegment segment : copy.segments()) {
             if (segment.baseOffset() > offset) checkReleased(partition, segment.baseOffset(), "S4: a gap in", log);
             if (partition.model.isUnclean() || !previous.segments().contains(segment)) checkBytes(twin, segment);
+            if (previous.log().mode().isServed()
+                    && segment.baseOffset() < previous.log().endOffset()
+                    && segment.baseOffset() > log.startOffset()
+                    && segment.endOffset() > previous.log().endOffset()) situations.add(Situation.SEGMENTS_MERGED);
             offset = segment.endOffset();
             sizeBytes += segment.dataBytes();
         }

@@ -42,6 +42,9 @@ final class Marks {
     private final IdSet pinned = new IdSet();
     private List<Takeover> takeovers = List.of();
 
+    /// A missing manifest may have listed any object up to this generation.
+    private long unknownGeneration = -1;
+
     private record Range(long startOffset, long endOffset) {}
 
     private record Root(String directory, RemoteLog log) {}
@@ -73,18 +76,22 @@ final class Marks {
         return steps.forEach(
                 logs,
                 log -> add(log, true, _ -> {})
-                        .exceptionallyCompose(failure ->
-                                isGivenUp(log, failure) ? Steps.done() : CompletableFuture.failedFuture(failure)));
+                        .exceptionallyComposeAsync(
+                                failure -> onUnreadable(log.manifest().orElseThrow(), failure), steps.lane()::execute));
     }
 
-    /// The first points of a restored cluster can outlive the store that it was restored from.
-    private boolean isGivenUp(RemoteLog log, Throwable failure) {
-        String url = log.manifest().orElseThrow().url();
+    /// A point can outlive its manifests: those that were lost, and those in the store that the cluster was restored
+    /// from. No manifest lists objects of a later generation than its own, so the sweep goes on with those.
+    private CompletableFuture<Void> onUnreadable(ObjectAddress manifest, Throwable failure) {
         StoreFailure.Kind kind =
                 StoreFailure.in(failure).map(StoreFailure::kind).orElse(null);
-        return !url.isEmpty()
-                && !url.equals(ownUrl)
-                && (kind == StoreFailure.Kind.NO_SUCH_OBJECT || kind == StoreFailure.Kind.NO_SUCH_BUCKET);
+        if (kind != StoreFailure.Kind.NO_SUCH_OBJECT && kind != StoreFailure.Kind.NO_SUCH_BUCKET)
+            return CompletableFuture.failedFuture(failure);
+        if (manifest.url().isEmpty() || manifest.url().equals(ownUrl))
+            unknownGeneration = Math.max(
+                    unknownGeneration,
+                    ObjectKey.parse(manifest.key()).orElseThrow().generation());
+        return Steps.done();
     }
 
     CompletableFuture<Void> addTakeovers(ObjectStore store) {
@@ -122,6 +129,7 @@ final class Marks {
             if (takeover.covers(key.generation()))
                 holds.add(Hold.from(HoldKind.BACKUP_POINT, "former owner", 0).until(takeover.untilMs()));
         }
+        if (key.generation() <= unknownGeneration) holds.add(Hold.unknown("missing manifest"));
         if (isInDoubt(key)) holds.add(Hold.unknown("lost metadata"));
         return holds;
     }

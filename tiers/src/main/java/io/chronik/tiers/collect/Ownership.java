@@ -1,6 +1,7 @@
 package io.chronik.tiers.collect;
 
 import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.tiers.owner.OriginalCluster;
 import io.chronik.tiers.owner.OwnerMarker;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,20 @@ record Ownership(Ownership.State state, String problem) {
 
     static long newestGeneration(List<String> keys) {
         return markers(keys).mapToLong(OwnerMarker::generation).max().orElse(0);
+    }
+
+    /// A recovered cluster writes only once its original is gone.
+    Ownership given(OriginalCluster.State original, String url) {
+        return switch (original) {
+            case GONE -> this;
+            case UNKNOWN -> new Ownership(State.COPY, problem);
+            case ALIVE ->
+                new Ownership(
+                        State.COPY,
+                        "The cluster that this one was recovered from still writes to the store " + url
+                                + ", so this one uploads and deletes nothing. Give a copy a prefix of its own. If the"
+                                + " original is gone for good, run" + TAKE_OVER);
+        };
     }
 
     boolean allowsWriting() {

@@ -7,6 +7,8 @@ import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.tiers.owner.Heartbeat;
+import io.chronik.tiers.owner.OriginalCluster;
 import io.chronik.tiers.owner.OwnerMarker;
 import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.WriteAccess;
@@ -42,6 +44,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
     private final ObjectStore store;
     private final LongSupplier random;
     private final CollectSettings settings;
+    private final OriginalCluster original = new OriginalCluster();
 
     private Lane.Timer timer = () -> {};
     private boolean checking;
@@ -238,6 +241,15 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         Optional<StoreClaim> claim = image.tiers().claim();
         Ownership ownership = ownership(keys, image);
         if (ownership.state() == Ownership.State.UNCLAIMED) return onUnclaimed(image);
+        if (ownership.state() == Ownership.State.RECOVERED) {
+            return steps.accept(
+                    Heartbeat.read(store),
+                    heartbeat -> publish(
+                            ownership.given(
+                                    original.onRead(heartbeat, image.recovery().generation(), lane.nowMs()),
+                                    store.url()),
+                            claim));
+        }
         publish(ownership, claim);
         if (!isController()) return Steps.done();
         if (ownership.state() == Ownership.State.ROTATING)

@@ -88,7 +88,11 @@ public final class NodeTiers implements TierPart {
                 () -> cluster.metadata().controllerId() == cluster.nodeId()
                         ? access.generation()
                         : OptionalLong.empty(),
-                new HeartbeatWriter.Settings(backup.enabled(), backup.intervalMs(), backup.retentionMs()));
+                new HeartbeatWriter.Settings(
+                        backup.enabled(),
+                        () -> cluster.metadata().image().recovery().generation(),
+                        backup.intervalMs(),
+                        backup.retentionMs()));
     }
 
     /// Does no I/O.

@@ -5,6 +5,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.store.TierPart;
 import java.util.OptionalLong;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /// Writes the [Heartbeat] while this node is the controller of the cluster that owns the store. A store without a
@@ -22,7 +23,7 @@ public final class HeartbeatWriter implements TierPart {
     private long dueMs;
     private volatile boolean closed;
 
-    public record Settings(boolean backsUp, long intervalMs, long retentionMs) {}
+    public record Settings(boolean backsUp, IntSupplier recoveries, long intervalMs, long retentionMs) {}
 
     /// `generation` is empty unless this node is the controller, and may write.
     public HeartbeatWriter(Lane lane, ObjectStore store, Supplier<OptionalLong> generation, Settings settings) {
@@ -58,7 +59,12 @@ public final class HeartbeatWriter implements TierPart {
         OptionalLong current = generation.get();
         if (current.isEmpty() || (current.getAsLong() == writtenGeneration && lane.nowMs() < dueMs)) return;
         writtenGeneration = current.getAsLong();
-        Heartbeat next = new Heartbeat(writtenGeneration, settings.intervalMs, settings.retentionMs, lane.nowMs());
+        Heartbeat next = new Heartbeat(
+                writtenGeneration,
+                settings.recoveries.getAsInt(),
+                settings.intervalMs,
+                settings.retentionMs,
+                lane.nowMs());
         dueMs = lane.nowMs() + next.periodMs();
         // A slow request must not delay the next. Uploads and points report a store that fails.
         var _ = next.write(store);

@@ -2,6 +2,8 @@ package io.chronik.tiers.owner;
 
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoints;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +17,6 @@ public final class OwnerWatch {
 
     private static final String PROBE = "checks/clock";
     private static final long POLL_MS = 500;
-
-    /// For a slow request, or the election of another controller.
-    private static final long MARGIN_MS = 5_000;
 
     /// An earlier release shows itself only by a point or its renewal, by default this often.
     private static final long MAX_POINT_PERIOD_MS = 75_000;
@@ -63,11 +62,26 @@ public final class OwnerWatch {
     }
 
     private long patienceMs(Signs signs, OwnerMarker owner) {
-        return MARGIN_MS
-                + signs.heartbeat
-                        .filter(beat -> beat.generation() >= owner.generation())
-                        .map(beat -> 2 * beat.periodMs())
-                        .orElse(Math.min(intervalMs / 4, MAX_POINT_PERIOD_MS));
+        return signs.heartbeat
+                .filter(beat -> beat.generation() >= owner.generation())
+                .map(Heartbeat::patienceMs)
+                .orElseGet(
+                        () -> Heartbeat.MARGIN_MS + (isCopied() ? 0 : Math.min(intervalMs / 4, MAX_POINT_PERIOD_MS)));
+    }
+
+    /// The objects of a store that was copied from another URL look new, but their owner never wrote here.
+    private boolean isCopied() {
+        try {
+            return new BackupPoints(store)
+                    .newest(null)
+                    .image()
+                    .tiers()
+                    .claim()
+                    .filter(claim -> !claim.url().equals(store.url()))
+                    .isPresent();
+        } catch (StoreFailure | BackupFailure unknown) {
+            return false;
+        }
     }
 
     /// -1 if the store does not tell. The probe stays, because other nodes use it at the same time.

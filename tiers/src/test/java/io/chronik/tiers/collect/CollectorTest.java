@@ -193,7 +193,7 @@ class CollectorTest {
     void aTakeoverDeletesNothingOfTheFormerOwnerWithinTheLongerRetention() {
         // Given
         TestCopy former = append(TestCopy.empty(TOPIC), 3).commit(cluster);
-        new Heartbeat(cluster.generation(), 1_000, 20 * INTERVAL_MS, 1)
+        new Heartbeat(cluster.generation(), 0, 1_000, 20 * INTERVAL_MS, 1)
                 .write(store)
                 .join();
         TestCluster drill = new TestCluster(time, "drill", 2);
@@ -224,6 +224,20 @@ class CollectorTest {
         cluster.points.clear();
         time.advance(INTERVAL_MS);
         assertThat(node.findings()).isEmpty();
+    }
+
+    @Test
+    void aMissingManifestOfAnOldPointHoldsOnlyWhatItCouldHaveListed() {
+        TestCopy old = append(TestCopy.empty(TOPIC), 3);
+        cluster.points.add(List.of(old.log()));
+        store.objects().remove(old.keys().getFirst());
+        time.advance(INTERVAL_MS);
+        append(TestCopy.empty(TOPIC), 2);
+
+        time.advance(5 * INTERVAL_MS);
+
+        assertThat(TestCopy.keysIn(store)).hasSameElementsAs(old.keys().subList(1, 4));
+        assertThat(node.findings()).contains("lacked 1 of the objects");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.collect.TestCluster.Node;
+import io.chronik.tiers.owner.Heartbeat;
 import io.chronik.tiers.owner.OwnerMarker;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreOwnershipTest {
     private final VirtualTime time = new VirtualTime();
@@ -166,6 +169,25 @@ class StoreOwnershipTest {
 
         assertThat(node.findings()).isEmpty();
         assertThat(TestCopy.keysIn(store)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recoveredClusterWritesOnlyIfItsOriginalIsSilent(boolean isOriginalAlive) {
+        Node original = cluster.start(1, store);
+        time.advance(1_000);
+        original.stop();
+        cluster.apply(new RecoveryCommand.RecordRecovery(1, 0, List.of(2, 3)));
+        Node node = cluster.start(1, store);
+
+        for (int beat = 0; beat < 4; beat++) {
+            new Heartbeat(cluster.generation(), 0, 300_000, 0, isOriginalAlive ? beat : 0)
+                    .write(store)
+                    .join();
+            time.advance(10_000);
+            assertThat(node.mayWrite()).isEqualTo(!isOriginalAlive && beat >= 2);
+        }
+        assertThat(node.findings().contains("still writes")).isEqualTo(isOriginalAlive);
     }
 
     @Test

@@ -28,7 +28,9 @@ class OwnerWatchTest {
         assertThat(watch(
                         store,
                         21_000,
-                        () -> new Heartbeat(3, INTERVAL_MS, 0, 2).write(store).join()))
+                        () -> new Heartbeat(3, 0, INTERVAL_MS, 0, 2)
+                                .write(store)
+                                .join()))
                 .contains("owner");
     }
 
@@ -64,7 +66,7 @@ class OwnerWatchTest {
     private static void claim(ObjectStore claimed, long generation) {
         OwnerMarker marker = new OwnerMarker(generation, Uuid.ONE_UUID, 0, "owner");
         claimed.put(marker.key(), marker.content()).join();
-        new Heartbeat(3, INTERVAL_MS, 0, 1).write(claimed).join();
+        new Heartbeat(3, 0, INTERVAL_MS, 0, 1).write(claimed).join();
     }
 
     private Optional<String> watch(ObjectStore watched, long writesAtMs, Runnable write) throws InterruptedException {
