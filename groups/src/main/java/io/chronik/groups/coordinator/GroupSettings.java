@@ -2,7 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.coordinators.InternalTopic;
-import io.chronik.groups.assignment.SharingAssignor;
+import io.chronik.groups.coordinator.assignment.SharingAssignor;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import java.util.HashMap;

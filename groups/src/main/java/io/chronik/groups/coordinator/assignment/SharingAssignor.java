@@ -1,4 +1,4 @@
-package io.chronik.groups.assignment;
+package io.chronik.groups.coordinator.assignment;
 
 import java.util.ArrayList;
 import java.util.HashMap;
