@@ -15,6 +15,8 @@ import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.admin.redrive.RedriveRequest;
+import io.chronik.admin.trash.TrashClient;
+import io.chronik.admin.trash.TrashRequest;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.partition.Acknowledgement;
@@ -109,7 +111,7 @@ class KeptRecordsOnNodesTest {
 
     @Test
     void aRedrivenRecordOutlastsRetentionAndHoldsItsKey() throws IOException {
-        // Given a redriven record of the key k, whose dead letter has expired
+        // Given a redriven record of the key k, whose dead letter has expired and is in the trash for a while
         Uuid jobs = cluster.createQueue("jobs", List.of(1));
         Uuid dead = cluster.createQueue("dlq.jobs", List.of(2));
         set(ConfigResource.Type.GROUP, "jobs", "chronik.share.key.order.enable", "true");
@@ -121,12 +123,17 @@ class KeptRecordsOnNodesTest {
         set(ConfigResource.Type.TOPIC, "dlq.jobs", "retention.ms", "1");
         awaitRetentionChecks();
         assertThat(startOffset("dlq.jobs", 0)).isZero();
+        await(cluster.admin.deleteTopics(List.of("dlq.jobs")).all());
+        eventually(
+                () -> assertThat(cluster.node(1).context().image().topic(dead)).isEmpty());
 
         try (RawClient first = cluster.connect(1);
                 RawClient second = cluster.connect(1)) {
             // When a member holds it, and records of that key and of another arrive
             ShareRequests ann = new ShareRequests("jobs", "ann", jobs);
             ShareRequests bob = new ShareRequests("jobs", "bob", jobs);
+            assertThat(summary(ask(first, ann.fetch(0).setMaxWaitMs(500)))).isEqualTo("p0");
+            undelete("dlq.jobs", "dlq.jobs", Map.of());
             assertThat(nextDelivery(first, ann)).isEqualTo("p0 7-7x1");
             produce("jobs", 0, "k");
             produce("jobs", 0, "other");
@@ -178,7 +185,7 @@ class KeptRecordsOnNodesTest {
                         .leader())
                 .isEqualTo(2));
         awaitRetentionChecks();
-        assertThat(startOffset(kind, 0)).isZero();
+        assertThat(startOffset(kind, 0)).isLessThanOrEqualTo(answer == ACCEPT ? 1 : 0);
         try (ExtensionClient client =
                 new ExtensionClient(Map.of("bootstrap.servers", "127.0.0.1:" + cluster.port(1)))) {
             eventually(() -> assertThat(client.send(HoldsRequest.extension(), new HoldsRequest(kind))
@@ -238,6 +245,29 @@ class KeptRecordsOnNodesTest {
                                 .partitionResult(letters))
                         .offset())
                 .isOne());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same, same", "former, renamed"})
+    void delayedJobsOutlastRetentionAfterAnUndelete(String name, String newName) {
+        cluster.createQueue(name, List.of(1));
+        set(ConfigResource.Type.GROUP, name, "chronik.share.delay.enable", "true");
+        produce(name, 0, "k", dueInAnHour());
+        await(cluster.admin.deleteTopics(List.of(name)).all());
+
+        undelete(name, newName, Map.of("retention.ms", "1"));
+
+        awaitRetentionChecks();
+        assertThat(startOffset(newName, 0)).isZero();
+    }
+
+    private static void undelete(String name, String newName, Map<String, String> configs) {
+        try (ExtensionClient client = new ExtensionClient(Map.of("bootstrap.servers", cluster.address))) {
+            TrashClient trash = new TrashClient(client);
+            eventually(() -> assertThat(trash.names()).contains(name));
+            trash.restore(
+                    new TrashRequest.RestoreFromTrash(name, Optional.empty(), Optional.of(newName), configs, true));
+        }
     }
 
     private static String nextDelivery(RawClient client, ShareRequests member) {

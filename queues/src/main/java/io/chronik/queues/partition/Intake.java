@@ -37,7 +37,7 @@ final class Intake {
     RecordScan recordScan() {
         QueueSettings.Delay delay = lifecycle.settings().delay();
         if (!delay.enabled()) return RecordScan.ofKeys();
-        return RecordScan.ofDueTimes(delay.header(), delay.retentionMs(), delay.forms(), needsKeys());
+        return RecordScan.ofDueTimes(delay.header(), delay.maxMs(), delay.forms(), needsKeys());
     }
 
     long batchEndOffset() {
@@ -74,7 +74,7 @@ final class Intake {
     private void admitRecords(LogRead.Batch batch, long room, long nowMs) {
         QueueSettings.Delay delay = lifecycle.settings().delay();
         if (delay.enabled())
-            dueIndex.use(new DelayRule(delay.header(), delay.retentionMs(), delay.forms(), !needsKeys()), nowMs);
+            dueIndex.use(new DelayRule(delay.header(), delay.maxMs(), delay.forms(), !needsKeys()), nowMs);
         batchEndOffset = batch.lastOffset() + 1;
         Sorter sorter = new Sorter(room, nowMs);
         long stoppedAt = recordScan().scan(batch, window.endOffset(), sorter);
@@ -111,6 +111,7 @@ final class Intake {
                 window.onParkingRefused(delayed ? dueMs : Long.MAX_VALUE);
                 return false;
             }
+            if (delayed && isBeyondRetention(dueMs)) lifecycle.onDoubtfulDueTime(offset, DueTime.TOO_DISTANT);
             if (parks) park(offset, keyBusy, keyHash, dueMs);
             else enter(offset, settings.keyOrder() ? keyHash : RecordScan.NO_KEY, dueMs);
             if (!parks || settings.window() == QueueSettings.Window.OFFSETS) room--;
@@ -120,7 +121,12 @@ final class Intake {
 
         @Override
         public void onSeconds(long offset) {
-            lifecycle.onDueTimeInSeconds(offset);
+            lifecycle.onDoubtfulDueTime(offset, DueTime.MALFORMED);
+        }
+
+        private boolean isBeyondRetention(long dueMs) {
+            QueueSettings.Delay delay = settings.delay();
+            return !delay.isLimited() && delay.retentionMs() >= 0 && dueMs - nowMs > delay.retentionMs();
         }
 
         private void park(long offset, boolean keyBusy, long keyHash, long dueMs) {

@@ -88,9 +88,9 @@ final class Lifecycle {
         else makeAvailable(run);
     }
 
-    /// The record waits for its time, and is reported as malformed.
-    void onDueTimeInSeconds(long offset) {
-        counters.onInvalidDueTime(offset, DueTime.MALFORMED);
+    /// The record waits for its time, and is reported.
+    void onDoubtfulDueTime(long offset, long problem) {
+        counters.onInvalidDueTime(offset, problem);
     }
 
     void makeAvailable(Run run) {

@@ -57,12 +57,18 @@ public record QueueSettings(
     }
 
     /// @param header the record header that holds the due time
-    /// @param retentionMs the topic's `retention.ms`, which is the longest valid delay; negative if unlimited
-    public record Delay(boolean enabled, String header, long retentionMs, DueForms forms) {
+    /// @param retentionMs the topic's `retention.ms`; negative if unlimited
+    /// @param isLimited whether a longer delay is invalid, and not only reported
+    public record Delay(boolean enabled, String header, long retentionMs, boolean isLimited, DueForms forms) {
         public static final Delay OFF = new Delay(false, "chronik.due", -1);
 
         public Delay(boolean enabled, String header, long retentionMs) {
-            this(enabled, header, retentionMs, DueForms.STRICT);
+            this(enabled, header, retentionMs, true, DueForms.STRICT);
+        }
+
+        /// The longest valid delay; negative if unlimited.
+        public long maxMs() {
+            return isLimited ? retentionMs : -1;
         }
 
         /// A doubtful due time makes a dead letter. Without a dead-letter topic it is believed, or its record would be
@@ -71,7 +77,7 @@ public record QueueSettings(
         /// @param isUpgraded whether every possible leader reads the common notations
         public static Delay of(String header, long retentionMs, boolean deadLetters, boolean isUpgraded) {
             DueForms forms = deadLetters ? DueForms.COMMON : DueForms.COMMON_AND_SECONDS;
-            return new Delay(true, header, deadLetters ? retentionMs : -1, isUpgraded ? forms : DueForms.STRICT);
+            return new Delay(true, header, retentionMs, deadLetters, isUpgraded ? forms : DueForms.STRICT);
         }
     }
 

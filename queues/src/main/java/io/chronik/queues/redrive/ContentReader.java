@@ -17,6 +17,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 final class ContentReader {
     private static final int READ_BYTES = 256 << 10;
     private static final long RETRY_MS = 250;
+    private static final long TRASHED_RETRY_MS = 2_000;
     private static final long UNREADABLE_RETRY_MS = 60_000;
 
     private final RedriveContext node;
@@ -68,7 +69,7 @@ final class ContentReader {
                 .read(from.get(), offsets, READ_BYTES)
                 .whenComplete((read, failure) -> lane.execute(() -> {
                     if (failure == null) onRead(wanted, read);
-                    else onFailed(first, failure);
+                    else onFailed(wanted, failure);
                 }));
     }
 
@@ -121,17 +122,21 @@ final class ContentReader {
         return true;
     }
 
-    /// A record that can never be read must not hold up those behind it.
-    private void onFailed(RedrivenRecord first, Throwable failure) {
+    /// A record that can never be read, or whose topic is in the trash, must not hold up those behind it.
+    private void onFailed(List<RedrivenRecord> wanted, Throwable failure) {
         Errors error = ErrorMapping.of(failure);
-        if (error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE) {
-            first.untilMs = lane.nowMs() + UNREADABLE_RETRY_MS;
-            first.wasRead = true;
-        }
+        if (error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE)
+            postpone(wanted.getFirst(), UNREADABLE_RETRY_MS);
+        if (error == Errors.UNKNOWN_TOPIC_ID) wanted.forEach(record -> postpone(record, TRASHED_RETRY_MS));
         node.report().onFailure(groupId, source, "cannot read redriven records; retrying", error);
         lane.after(RETRY_MS, () -> {
             isReading = false;
             onChange.run();
         });
+    }
+
+    private void postpone(RedrivenRecord record, long delayMs) {
+        record.untilMs = lane.nowMs() + delayMs;
+        record.wasRead = true;
     }
 }

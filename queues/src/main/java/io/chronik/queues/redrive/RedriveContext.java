@@ -8,7 +8,7 @@ import org.apache.kafka.common.Uuid;
 
 /// What the redrive queues of a node share.
 ///
-/// @param topicNames empty for a deleted topic
+/// @param topicNames empty for a topic that is deleted, and not in the trash
 record RedriveContext(
         LedgerClient ledger,
         DeadLetters deadLetters,

@@ -6,6 +6,7 @@ import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.server.api.ErrorMapping;
@@ -14,11 +15,13 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -48,11 +51,17 @@ public final class Redrives implements Redriven.Factory {
         this.context = new RedriveContext(
                 topic,
                 deadLetters,
-                id -> cluster.metadata().image().topic(id).map(TopicImage::name),
+                id -> nameOf(id, cluster.metadata().image()),
                 new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);
         });
+    }
+
+    private static Optional<String> nameOf(Uuid topicId, ClusterImage image) {
+        return image.topic(topicId)
+                .map(TopicImage::name)
+                .or(() -> image.trash().topic(topicId).map(TrashedTopic::name));
     }
 
     @Override

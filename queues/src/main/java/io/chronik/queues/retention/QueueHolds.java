@@ -5,6 +5,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.tier.ClusterRestore;
+import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.queues.deadletter.Turns;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.share.SharePartitionKey;
 
@@ -35,6 +38,11 @@ public final class QueueHolds implements HoldSource {
     private static final int CONCURRENT_PARTITIONS = 8;
 
     private static final long PREVIEW_BYTES = 1 << 20;
+
+    /// How long the groups of a restored topic have to subscribe to it again.
+    private static final long NEW_ID_MS = 7 * 24 * 3_600_000L;
+
+    private static final StateStore.Peek UNREAD = new StateStore.Peek.Found(StoredState.startingAt(0));
 
     /// @param firstRedriven for each dead-letter partition, the first offset that was redriven and is not
     ///     finished, or `Long.MAX_VALUE`
@@ -134,8 +142,30 @@ public final class QueueHolds implements HoldSource {
         });
     }
 
-    /// A partition that was added to a topic of the group has no state at first, and is unread.
+    /// A partition that was added to a topic of the group has no state at first, and is unread. So is one that has
+    /// come back under a new id.
     private CompletableFuture<StateStore.Peek> peek(QueueUses.Group group, TopicIdPartition id, long endOffset) {
+        boolean mayBeUnread = !group.dueHeader().isEmpty() && hasNewId(id.topicId());
+        return stored(group, id, endOffset)
+                .thenApply(peek -> mayBeUnread && peek instanceof StateStore.Peek.Absent ? UNREAD : peek);
+    }
+
+    private boolean hasNewId(Uuid topicId) {
+        ClusterImage image = ports.image.get();
+        long sinceMs = ports.clock.retentionNowMs() - NEW_ID_MS;
+        TopicOrigin origin = image.tiers().restores().topics().get(topicId);
+        // The restore of a cluster keeps the ids.
+        long clusterMs = image.tiers()
+                .restores()
+                .cluster()
+                .map(ClusterRestore::startedMs)
+                .orElse(0L);
+        return (origin != null && origin.restoredMs() > Math.max(sinceMs, clusterMs))
+                || image.trash().deletionsOf(topicId).stream()
+                        .anyMatch(deletion -> !deletion.topicId().equals(topicId) && deletion.deletedMs() > sinceMs);
+    }
+
+    private CompletableFuture<StateStore.Peek> stored(QueueUses.Group group, TopicIdPartition id, long endOffset) {
         if (ports.image.get().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME).isEmpty())
             return CompletableFuture.completedFuture(new StateStore.Peek.Absent());
         return ports.states
@@ -144,10 +174,8 @@ public final class QueueHolds implements HoldSource {
                     if (!(peek instanceof StateStore.Peek.Absent)
                             || id.partition() == 0
                             || group.dueHeader().isEmpty()) return CompletableFuture.completedFuture(peek);
-                    return peek(group, new TopicIdPartition(id.topicId(), 0, id.topic()), 0)
-                            .thenApply(first -> first instanceof StateStore.Peek.Absent
-                                    ? first
-                                    : new StateStore.Peek.Found(StoredState.startingAt(0)));
+                    return stored(group, new TopicIdPartition(id.topicId(), 0, id.topic()), 0)
+                            .thenApply(first -> first instanceof StateStore.Peek.Absent ? first : UNREAD);
                 });
     }
 

@@ -58,7 +58,7 @@ final class StatusView {
                     + ", the last at offset " + totals.lastInvalidDueOffset() + "; such a record "
                     + (status.config().settings().deadLetters()
                             ? "becomes a dead letter"
-                            : "is delivered at once, unless it can be read as seconds"));
+                            : "is delivered at once if its time is unreadable, and waits otherwise"));
         }
         if (totals.removedByRetention() > 0)
             notes.add("records that were deleted before the group had finished them: " + totals.removedByRetention());

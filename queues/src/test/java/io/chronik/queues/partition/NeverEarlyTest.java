@@ -55,6 +55,16 @@ class NeverEarlyTest {
     }
 
     @Test
+    void aJobBeyondRetentionWaitsAndIsReported() {
+        queue.configure(tuning -> tuning.retentionMs = 1_000);
+        queue.log.append(MemoryLog.record(null, DUE_MS));
+
+        assertThat(queue.fetch()).isEmpty();
+        assertThat(queue.status().totals().tooDistantDueTimes()).isOne();
+        assertDeliveredOnlyWhenDue("0x1");
+    }
+
+    @Test
     void withADeadLetterTopicSecondsMakeADeadLetter() {
         queue.configure(tuning -> tuning.deadLetters = true);
         queue.log.append(MemoryLog.record(null, DUE_MS / 1_000));

@@ -65,9 +65,15 @@ public enum HoldKind {
 
     boolean yieldsTo(Pressure pressure) {
         return switch (this) {
-            case PENDING_UPLOAD, TIERED_HISTORY, QUERY -> pressure != Pressure.NONE;
-            case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, DEAD_LETTERS, UNKNOWN ->
-                pressure == Pressure.FULL;
+            case PENDING_UPLOAD, QUERY -> pressure != Pressure.NONE;
+            case DELAYED_JOBS,
+                    HELD_BACK_JOBS,
+                    RETRIED_JOBS,
+                    FAILED_JOBS,
+                    REDRIVEN_JOBS,
+                    DEAD_LETTERS,
+                    TIERED_HISTORY,
+                    UNKNOWN -> pressure == Pressure.FULL;
             case BACKUP_POINT, RESTORED_CLUSTER -> false;
         };
     }

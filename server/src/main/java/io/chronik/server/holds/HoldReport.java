@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +29,18 @@ public final class HoldReport {
     /// The latest decision for one deleter of a replica.
     ///
     /// @param sizeBytes what the deleter has had to leave
-    /// @param firstOffset of the lowest hold, or -1 if one is unknown. It has been the same since `sinceMs`
+    /// @param stall has been the same since `sinceMs`
     public record Stop(
             Partition partition,
             int leaderEpoch,
             Deletion wanted,
             Clearance clearance,
             long sizeBytes,
-            long firstOffset,
+            Stall stall,
             long sinceMs) {}
+
+    /// The lowest held offset, and why it is held. A change of either counts as progress.
+    public record Stall(long offset, Set<HoldKind> kinds) {}
 
     private record Key(Partition partition, Deleter deleter) {}
 
@@ -47,9 +51,9 @@ public final class HoldReport {
     private final Map<Key, Seen> stops = new LinkedHashMap<>();
     private final Map<HoldKind, Yield> yields = new EnumMap<>(HoldKind.class);
 
-    synchronized long stalledSinceMs(Partition partition, Deleter deleter, long firstOffset, long nowMs) {
+    synchronized long stalledSinceMs(Partition partition, Deleter deleter, Stall stall, long nowMs) {
         Seen last = stops.get(new Key(partition, deleter));
-        return last != null && last.stop.firstOffset == firstOffset ? last.stop.sinceMs : nowMs;
+        return last != null && last.stop.stall.equals(stall) ? last.stop.sinceMs : nowMs;
     }
 
     /// The held bytes that count against a replica which holds `ownBytes` on the disk: those of all replicas,

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,15 +126,20 @@ public final class Holds {
     private long decide(Partition partition, Deletion wanted, List<Hold> holds) {
         long nowMs = clock.retentionNowMs();
         long firstOffset = holds.stream().mapToLong(Hold::fromOffset).min().orElseThrow();
-        boolean isUnknown = holds.stream().anyMatch(hold -> hold.kind() == HoldKind.UNKNOWN);
-        long stallOffset = isUnknown ? -1 : firstOffset;
-        long sinceMs = report.stalledSinceMs(partition, wanted.deleter(), stallOffset, nowMs);
+
+        var stall = new HoldReport.Stall(
+                firstOffset,
+                holds.stream()
+                        .filter(hold -> hold.fromOffset() == firstOffset || hold.kind() == HoldKind.UNKNOWN)
+                        .map(Hold::kind)
+                        .collect(Collectors.toSet()));
+        long sinceMs = report.stalledSinceMs(partition, wanted.deleter(), stall, nowMs);
         List<Hold> bounded =
                 holds.stream().map(hold -> hold.stalledSince(sinceMs)).toList();
         PartitionView view = partition.view();
         LogStore.Usage usage = disk.get();
         long weighedBytes = report.weighedBytes(partition, HeldBytes.local(view, firstOffset, wanted.endOffset()));
-        Pressure pressure = isUnknown && nowMs - sinceMs < UNKNOWN_PATIENCE_MS
+        Pressure pressure = stall.kinds().contains(HoldKind.UNKNOWN) && nowMs - sinceMs < UNKNOWN_PATIENCE_MS
                 ? Pressure.NONE
                 : Pressure.of(usage.totalBytes(), usage.usableBytes(), weighedBytes);
         Clearance clearance = HoldPolicy.decide(wanted, bounded, pressure, nowMs);
@@ -141,7 +147,7 @@ public final class Holds {
                 ? HeldBytes.remote(view, clearance.endOffset(), wanted.endOffset())
                 : HeldBytes.local(view, clearance.endOffset(), wanted.endOffset());
         report.onDecided(
-                new HoldReport.Stop(partition, view.leaderEpoch(), wanted, clearance, sizeBytes, stallOffset, sinceMs),
+                new HoldReport.Stop(partition, view.leaderEpoch(), wanted, clearance, sizeBytes, stall, sinceMs),
                 nowMs);
         return clearance.endOffset();
     }

@@ -11,6 +11,7 @@ import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.replication.holds.HoldPolicy;
 import io.chronik.replication.holds.Pressure;
+import io.chronik.server.holds.HoldReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
@@ -30,6 +32,8 @@ final class TrashRelief {
 
     /// The topics whose uploaded segments are gone from this disk.
     private final Set<Uuid> dropped = ConcurrentHashMap.newKeySet();
+
+    record Shortage(long neededBytes, LogStore.Usage disk, long nowMs) {}
 
     TrashRelief(PartitionRegistry replicas, TrashFiles files) {
         this.replicas = replicas;
@@ -54,27 +58,31 @@ final class TrashRelief {
     /// The topics to purge now. Blocks on the disk.
     List<Uuid> toPurge(long neededBytes, ClusterImage image, LogStore.Usage disk, long nowMs) {
         files.forget(dropped); // Their files are deleted in the background.
+        return toPurge(
+                new Shortage(neededBytes, disk, nowMs),
+                image,
+                files::sizeBytes,
+                replicas.holds().report());
+    }
+
+    static List<Uuid> toPurge(
+            Shortage shortage, ClusterImage image, ToLongFunction<TrashedTopic> localBytes, HoldReport report) {
         List<Uuid> unheld = TrashPurges.toFree(
-                neededBytes, image.trash(), topic -> historyOf(topic, image).isEmpty() ? files.sizeBytes(topic) : 0);
-        Optional<TrashedTopic> largest =
-                image.trash().oldestFirst().stream().max(Comparator.comparingLong(files::sizeBytes));
+                shortage.neededBytes,
+                image.trash(),
+                topic -> historyOf(topic, image).isEmpty() ? localBytes.applyAsLong(topic) : 0);
+        Optional<TrashedTopic> largest = image.trash().oldestFirst().stream().max(Comparator.comparingLong(localBytes));
         if (!unheld.isEmpty() || largest.isEmpty()) return unheld;
-        long heldBytes = image.trash().topics().values().stream()
-                .mapToLong(files::sizeBytes)
-                .sum();
+        long heldBytes =
+                image.trash().topics().values().stream().mapToLong(localBytes).sum();
         Clearance clearance = HoldPolicy.decide(
                 Deletion.of(Deleter.TRASH_PURGE, 0, Long.MAX_VALUE),
                 historyOf(largest.get(), image),
-                Pressure.of(disk.totalBytes(), disk.usableBytes(), heldBytes),
-                nowMs);
+                Pressure.of(shortage.disk.totalBytes(), shortage.disk.usableBytes(), heldBytes),
+                shortage.nowMs);
         if (clearance.yielded().isEmpty()) return List.of();
-        replicas.holds()
-                .report()
-                .onYielded(
-                        largest.get().name(),
-                        Deleter.TRASH_PURGE,
-                        clearance.yielded().getFirst(),
-                        nowMs);
+        report.onYielded(
+                largest.get().name(), Deleter.TRASH_PURGE, clearance.yielded().getFirst(), shortage.nowMs);
         return List.of(largest.get().id());
     }
 

@@ -10,8 +10,10 @@ import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.HoldPolicy;
 import io.chronik.replication.holds.Pressure;
+import io.chronik.server.holds.HoldReport;
 import io.chronik.server.holds.Holds;
 import io.chronik.server.partitions.RemoteParts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,6 +40,8 @@ final class DiskRelief {
 
     /// Active segments may take the disk's size divided by this, or the free space of a filling one.
     private static final int ACTIVE_SHARE = 10;
+
+    private static final long ANY_AGE_MS = Duration.ofDays(3_650).toMillis();
 
     private final Collection<Partition> partitions;
     private final Supplier<LogStore.Usage> disk;
@@ -88,6 +92,10 @@ final class DiskRelief {
     private void drop(long wantedBytes) {
         List<Droppable> droppable = new ArrayList<>();
         for (Partition partition : partitions) addDroppable(partition, droppable);
+        // What was held at the last attempt must not take the turn of what can go.
+        for (HoldReport.Stop stop : holds.needLocalLog() ? holds.report().stops() : List.<HoldReport.Stop>of())
+            droppable.removeIf(segment -> segment.partition.equals(stop.partition())
+                    && segment.endOffset > stop.clearance().endOffset());
         droppable.sort(Comparator.comparingLong(Droppable::newestMs));
         Map<Partition, Long> endOffsets = new LinkedHashMap<>();
         long sizeBytes = 0;
@@ -127,13 +135,15 @@ final class DiskRelief {
 
     private void drop(Partition partition, long endOffset) {
         if (!asking.add(partition)) return;
-        Deleter deleter = holds.needLocalLog() ? Deleter.LOCAL_RETENTION : Deleter.DISK_RELIEF;
-        var _ = holds.clear(
-                        partition, Deletion.of(deleter, partition.view().log().startOffset(), endOffset))
-                .thenAccept(clearedOffset -> {
-                    asking.remove(partition);
-                    onLane(partition, () -> partition.dropUploaded(clearedOffset));
-                });
+        long fromOffset = partition.view().log().startOffset();
+        // Whatever could ever be held from retention needs the local log, such as a dead letter of any age.
+        Deletion wanted = holds.needLocalLog()
+                ? new Deletion(Deleter.LOCAL_RETENTION, fromOffset, endOffset, fromOffset, ANY_AGE_MS)
+                : Deletion.of(Deleter.DISK_RELIEF, fromOffset, endOffset);
+        var _ = holds.clear(partition, wanted).thenAccept(clearedOffset -> {
+            asking.remove(partition);
+            onLane(partition, () -> partition.dropUploaded(clearedOffset));
+        });
     }
 
     private static void onLane(Partition partition, Runnable change) {

@@ -144,6 +144,21 @@ class HeldRecordsTest extends CopyingNode implements HoldSource {
         assertThat(clearAll()).isEqualTo(4 * PER_SEGMENT);
     }
 
+    @Test
+    void aRedriveGetsItsFullTimeHoweverLongItsDeadLetterWasHeld() {
+        holds.register(this);
+        start(1);
+        write(PER_SEGMENT);
+        copier().close();
+        needs = CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.DEAD_LETTERS, "workers", 0)));
+        assertThat(clearAll()).isZero();
+        time.advance(8 * DAY_MS);
+
+        needs = CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.REDRIVEN_JOBS, "workers", 0)));
+
+        assertThat(clearAll()).isZero();
+    }
+
     private long clearAll() {
         return holds.clear(partition(), Deletion.of(Deleter.LOCAL_RETENTION, 0, local().endOffset()))
                 .resultNow();
