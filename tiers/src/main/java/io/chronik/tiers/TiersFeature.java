@@ -25,6 +25,7 @@ import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.backup.BackupService;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.NodeBackup;
+import io.chronik.tiers.backup.cut.NodeCuts;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.copy.CopyCommit;
@@ -33,6 +34,7 @@ import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
+import io.chronik.tiers.restore.TopicRestorer;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.status.NodeStorageStatus;
 import io.chronik.tiers.status.StorageStatusService;
@@ -88,7 +90,16 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                 .getOrDefault("chronik.storage.url", "")
                 .isBlank();
         cluster.replicas().useRemoteStorage(this);
-        Extensions.serve(cluster, RestoreRequest.TAG, () -> new RestoreService(cluster, () -> tiers().stores()));
+        Extensions.serve(
+                cluster,
+                RestoreRequest.TAG,
+                () -> new RestoreService(
+                        cluster,
+                        () -> new TopicRestorer(
+                                cluster,
+                                tiers().stores(),
+                                tiers().access(),
+                                timeMs -> tiers().backup().ifPresent(backup -> backup.catchUp(timeMs)))));
         Extensions.decide(cluster, RestoreService.DECISION_TAG, () -> RestoreService.DECISION);
         Extensions.decide(cluster, PartitionLoader.TAG, () -> PartitionLoader.DECISION);
         Extensions.serve(
@@ -108,6 +119,12 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                             NodeBackup.PEER_TAG,
                             request -> Thread.startVirtualThread(request.guarded(
                                     () -> tiers().backup().orElseThrow().handle(request))));
+        if (hasStore)
+            cluster.apis()
+                    .addInterBrokerExtension(
+                            NodeCuts.PEER_TAG,
+                            request -> Thread.startVirtualThread(
+                                    request.guarded(() -> new NodeCuts(cluster, tiers().copier()).handle(request))));
         installStatus(cluster);
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
     }

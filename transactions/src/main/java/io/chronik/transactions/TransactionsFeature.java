@@ -46,6 +46,7 @@ public final class TransactionsFeature implements Feature {
                 () -> transactions.get().coordinator());
         coordinators.verifyTransactionsWith(
                 (writer, partitions, adds) -> transactions.get().client().ask(writer, partitions, adds));
+        coordinators.pauseCommitsWith(durationMs -> transactions.get().commits().pause(durationMs));
         ApiHandler handler = request -> transactions.get().handle(request);
         TransactionAuthorization.all().forEach(authorization -> {
             ApiKeys api = authorization.api();

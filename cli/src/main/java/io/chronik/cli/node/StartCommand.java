@@ -2,6 +2,7 @@ package io.chronik.cli.node;
 
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.restore.RestorePreview;
 import io.chronik.cli.seed.Seed;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ConfigProblem;
@@ -81,6 +82,9 @@ public final class StartCommand implements Callable<Integer> {
             .paramLabel("URL")
             .description("Restore a new cluster from the backup in s3://BUCKET/PREFIX or file:///DIR. Use it on every"
                     + " node. It has no effect once the cluster is restored."));
+
+    private final OptionSpec dryRun = add(OptionSpec.builder("--dry-run")
+            .description("Show what --restore would restore, and exit without starting a node."));
 
     private final OptionSpec standalone = add(OptionSpec.builder("--standalone")
             .description("Bootstrap the cluster of the --join list on this node, as in kafka-storage format."));
@@ -163,6 +167,8 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() {
         configureLogging();
         NodeConfig settings = load(System.getenv());
+        if (isSet(dryRun))
+            return RestorePreview.print(settings.settings(), spec.commandLine().getOut());
         return new NodeProcess(settings, spec.commandLine().getOut(), seeding(System.getenv()), isSet(demo)).run();
     }
 

@@ -23,6 +23,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -104,8 +105,25 @@ final class LocalNode implements AutoCloseable {
     }
 
     Result run(String... arguments) {
-        String[] all =
-                Stream.concat(Stream.of(arguments), Stream.of("-b", address)).toArray(String[]::new);
+        return runAlone(
+                Stream.concat(Stream.of(arguments), Stream.of("-b", address)).toArray(String[]::new));
+    }
+
+    /// The output of a command that must succeed. Its arguments are separated by spaces.
+    String output(String command) {
+        Result result = run(command.split(" "));
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        return result.out();
+    }
+
+    /// A time after all that has happened, and before all that follows.
+    static Instant between() {
+        long timeMs = System.currentTimeMillis() + 1;
+        eventually(() -> assertThat(System.currentTimeMillis()).isGreaterThan(timeMs));
+        return Instant.ofEpochMilli(timeMs);
+    }
+
+    static Result runAlone(String... all) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine command =
@@ -146,7 +164,10 @@ final class LocalNode implements AutoCloseable {
 
     /// The committed values of the topic's only partition, as `offset=value`.
     List<String> read(String topic) {
-        TopicPartition partition = new TopicPartition(topic, 0);
+        return read(new TopicPartition(topic, 0));
+    }
+
+    List<String> read(TopicPartition partition) {
         KafkaConsumer<String, String> consumer = consumer(Map.of());
         consumer.assign(List.of(partition));
         long endOffset = requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
@@ -158,7 +179,7 @@ final class LocalNode implements AutoCloseable {
         return values;
     }
 
-    /// Waits for a backup point with all that is stable now, and with the current log start offsets.
+    /// Waits for a backup point with all that is committed now, and with the current log start offsets.
     void awaitBackup(String url) {
         Map<TopicIdPartition, PartitionView> views = new HashMap<>();
         for (Partition partition : node.context().cluster().replicas().all())
@@ -172,7 +193,7 @@ final class LocalNode implements AutoCloseable {
                         .isEqualTo(image().security().acls());
                 views.forEach((id, view) -> {
                     RemoteLog log = point.image().tiers().remoteLog(id.topicId(), id.partition());
-                    assertThat(log.endOffset()).as("%s", id).isGreaterThanOrEqualTo(view.lastStableOffset());
+                    assertThat(log.endOffset()).as("%s", id).isGreaterThanOrEqualTo(view.highWatermark());
                     assertThat(log.startOffset()).as("%s", id).isGreaterThanOrEqualTo(view.startOffset());
                 });
             });

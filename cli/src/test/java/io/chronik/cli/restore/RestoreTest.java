@@ -110,7 +110,7 @@ class RestoreTest {
                 .all());
     }
 
-    /// The first transaction commits behind the start of a second, which stays open. The backup ends between the two.
+    /// The first transaction commits behind the start of a second, which stays open.
     private static void cutTransactions(LocalNode source) {
         source.createTopic("payments", Map.of());
         source.createTopic("balances", Map.of("cleanup.policy", "compact"));
@@ -120,7 +120,7 @@ class RestoreTest {
         second.initTransactions();
         transact(first, "whole").commitTransaction();
         transact(first, "aborted").abortTransaction();
-        transact(first, "cut");
+        transact(first, "late");
         transact(second, "open");
         first.commitTransaction();
     }
@@ -174,22 +174,22 @@ class RestoreTest {
             assertThat(node.findings()).anyMatch(finding -> finding.contains("lets every client read"));
             hasTheSchemasAndSkipsTheirIds(node);
             assertThat(node.run("backup", "report", "payments").out())
-                    .containsPattern("payments +0 +0 +5 .* producer:\\d+@4");
+                    .containsPattern("payments +0 +0 +7 .* producer:\\d+@5");
             var producer = node.producer(Map.of("transactional.id", "first"));
             producer.initTransactions();
             transact(producer, "new").commitTransaction();
-            eventually(() -> assertThat(node.read("balances")).containsExactly("0=whole", "6=new"));
+            eventually(() -> assertThat(node.read("balances")).containsExactly("0=whole", "4=late", "8=new"));
         }
         try (LocalNode restarted = new LocalNode(directory.resolve("first"), settings)) {
-            assertThat(restarted.read("payments")).containsExactly("0=whole", "6=new");
+            assertThat(restarted.read("payments")).containsExactly("0=whole", "4=late", "8=new");
             await(restarted.producer(Map.of()).send(new ProducerRecord<>("events", "v4")));
             restarted.awaitBackup(ownUrl);
         }
         try (LocalNode second =
                 new LocalNode(directory.resolve("second"), "chronik.restore.url=" + ownUrl, key(), UNSECURED)) {
             assertThat(second.read("events")).containsExactly("0=v0", "1=v1", "2=v2", "3=v3", "4=v4");
-            assertThat(second.read("payments")).containsExactly("0=whole", "6=new");
-            assertThat(second.read("balances")).containsExactly("0=whole", "6=new");
+            assertThat(second.read("payments")).containsExactly("0=whole", "4=late", "8=new");
+            assertThat(second.read("balances")).containsExactly("0=whole", "4=late", "8=new");
         }
     }
 
@@ -198,8 +198,8 @@ class RestoreTest {
         assertThat(node.read("tiered")).containsExactly("0=v0", "1=v1", "2=v2", "3=v3");
         assertThat(node.read("table")).containsExactly("1=v1", "2=v2", "3=v3");
         assertThat(node.consumer(Map.of()).beginningOffsets(List.of(TABLE))).containsEntry(TABLE, 1L);
-        assertThat(node.read("payments")).containsExactly("0=whole");
-        assertThat(node.read("balances")).containsExactly("0=whole");
+        assertThat(node.read("payments")).containsExactly("0=whole", "4=late");
+        assertThat(node.read("balances")).containsExactly("0=whole", "4=late");
     }
 
     private static void hasTheGroups(LocalNode node) {
@@ -274,7 +274,7 @@ class RestoreTest {
 
             // Then
             assertThat(node.read("events")).containsExactly("0=v0", "1=v1", "2=v2", "3=v3");
-            assertThat(node.read("payments")).containsExactly("0=whole");
+            assertThat(node.read("payments")).containsExactly("0=whole", "4=late");
             assertThat(node.read("early")).containsExactly("0=v0", "1=v1");
             assertThat(cut.out()).containsPattern("early +0 +0 +2 ").contains("no longer tiered");
             assertThat(await(node.producer(Map.of()).send(new ProducerRecord<>("early", "next")))

@@ -63,6 +63,13 @@ public final class StoredOffsets implements InternalFormats.Groups {
     }
 
     @Override
+    public ByteBuffer withTopic(ByteBuffer key, String topic) {
+        key.getShort(); // The record type.
+        return MessageUtil.toCoordinatorTypePrefixedByteBuffer(
+                new OffsetCommitKey(new ByteBufferAccessor(key), (short) 0).setTopic(topic));
+    }
+
+    @Override
     public List<SimpleRecord> removeMembers(Map<ByteBuffer, ByteBuffer> state, long nowMs) {
         List<SimpleRecord> records = new ArrayList<>();
         for (CoordinatorRecordType type : MEMBER_TYPES) {

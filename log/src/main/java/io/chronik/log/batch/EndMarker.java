@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An abort marker also carries the transaction's first offset in a record header, which consumers ignore. A
 /// segment's transaction index can therefore be rebuilt from that segment alone (ADR 0047).
-public record EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts) {
+///
+/// @param timestampMs for its batch, or -1 for the time of the append. It is -1 in a marker that was read.
+public record EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts, long timestampMs) {
     private static final byte[] HEADER = "began".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER_VALUE_BYTES = 2 * Long.BYTES;
 
@@ -32,6 +34,10 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     public record Written(
             EndMarker marker, long offset, @Nullable Began began) {}
 
+    public EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts) {
+        this(producerId, producerEpoch, coordinatorEpoch, aborts, -1);
+    }
+
     /// Whether the producer id and epoch are valid.
     public boolean hasProducer() {
         return producerId >= 0 && producerEpoch >= 0;
@@ -48,7 +54,10 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     public ByteBuffer batch(@Nullable Began began, long nowMs) {
         ControlRecordType type = aborts ? ControlRecordType.ABORT : ControlRecordType.COMMIT;
         ByteBuffer plain = MemoryRecords.withEndTransactionMarker(
-                        nowMs, producerId, producerEpoch, new EndTransactionMarker(type, coordinatorEpoch))
+                        timestampMs < 0 ? nowMs : timestampMs,
+                        producerId,
+                        producerEpoch,
+                        new EndTransactionMarker(type, coordinatorEpoch))
                 .buffer();
         return began == null ? plain : with(began, plain);
     }

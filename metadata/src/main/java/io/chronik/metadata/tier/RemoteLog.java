@@ -9,7 +9,8 @@ import java.util.Optional;
 ///
 /// @param version increases by one with every change
 /// @param startOffset records below it are deleted. If [Mode#isServed()], this is the log start offset.
-/// @param endOffset the copy ends here, at or below the last stable offset. Equal to `startOffset` if it is empty.
+/// @param endOffset the copy ends here: at or below the high watermark, and the last stable offset if it is
+///     served. Equal to `startOffset` if it is empty.
 /// @param lastEpoch the leader epoch of the last copied batch, or -1 if the copy is empty
 /// @param sizeBytes of the manifest's segments that end above `startOffset`
 /// @param newestMs the newest timestamp in those segments, as retention sees it

@@ -43,6 +43,7 @@ public final class Coordinators implements AutoCloseable {
     private final Map<String, TransactionParticipant> participants = new ConcurrentHashMap<>();
     private volatile TransactionVerifier.Coordinators transactions =
             (_, _, _) -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+    private volatile CommitPause commits = _ -> List.of();
     private volatile Supplier<ShareStateAdmin> shareStates = () -> {
         throw new UnsupportedVersionException("This node has no share coordinator.");
     };
@@ -109,6 +110,15 @@ public final class Coordinators implements AutoCloseable {
     /// Sets how [#verifier()] reaches the transaction coordinator. Without one, transactional writes are rejected.
     public void verifyTransactionsWith(TransactionVerifier.Coordinators client) {
         transactions = client;
+    }
+
+    public void pauseCommitsWith(CommitPause pause) {
+        commits = pause;
+    }
+
+    /// Using it may build the transaction coordinator.
+    public CommitPause commits() {
+        return commits;
     }
 
     /// Sets how the group coordinator reaches the share coordinator.

@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.metadata.controller.recovery.TransactionOutcomes;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -36,6 +37,9 @@ public record InternalFormats(
         /// Like [#withOffset], as if committed at `nowMs`, so that it does not expire before its group is back.
         ByteBuffer renewed(ByteBuffer value, long offset, long nowMs);
 
+        /// The key of the same group and partition under another topic name.
+        ByteBuffer withTopic(ByteBuffer key, String topic);
+
         /// The records that remove all members from their groups, given the newest value of every key.
         List<SimpleRecord> removeMembers(Map<ByteBuffer, ByteBuffer> state, long nowMs);
     }
@@ -62,5 +66,11 @@ public record InternalFormats(
     public interface SchemaIds {
         /// The records that make each context skip `count` ids, given the newest value of every key.
         List<SimpleRecord> skip(Map<ByteBuffer, ByteBuffer> state, int count);
+    }
+
+    /// The schema registry's topic, for the restore of a single topic.
+    public interface SchemaVersions {
+        /// The versions of all subjects, given the newest value of every key.
+        List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state);
     }
 }

@@ -7,20 +7,23 @@ import io.chronik.metadata.TopicImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.ToLongBiFunction;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /// The records that a partition of an internal topic needs after a restore from a backup, before its coordinator loads
-/// it. The partitions of a backup were copied at different times, as those of [LogRepair] survived to different points.
+/// it. The partitions of a backup can end at different times, if one was stalled or the point is not a cut.
 ///
 /// - Group offsets and share group states beyond a partition's restored end move back to it.
+/// - Commits follow their topic id. Those of a topic that was not restored are removed, or a topic of the same name
+///   would inherit them.
 /// - Commits lose their leader epoch. A downloaded log has new epochs, so a consumer would take it for truncated.
 /// - The members of all groups are removed, or new members would wait for their sessions to expire.
 /// - The schema registry skips ids, because records may carry ids that the backup lacks.
@@ -62,24 +65,42 @@ public final class RestoreRepair {
         InternalFormats.Groups groups = format(InternalFormats.Groups.class);
         Map<ByteBuffer, ByteBuffer> state = NewestValues.of(log);
         records.addAll(groups.removeMembers(state, nowMs));
-        state.forEach((key, value) -> LogRepair.parsed(
-                        () -> groups.key(key.duplicate()).map(of -> renewed(groups, of, value)))
-                .ifPresent(commit -> records.add(new SimpleRecord(nowMs, key, commit))));
+        Map<ByteBuffer, ByteBuffer> kept = new LinkedHashMap<>();
+        List<ByteBuffer> vacated = new ArrayList<>();
+        state.forEach((key, value) -> {
+            var commit = LogRepair.parsed(() -> groups.key(key.duplicate())
+                            .map(of -> new StoredCommit(of, groups.commit(value.duplicate()))))
+                    .orElse(null);
+            // A topic that was deleted since the restore is left to the coordinator.
+            if (commit == null || image.trash().currentIds().containsKey(commit.value.topicId())) return;
+            TopicImage topic = topicOf(commit).orElse(null);
+            boolean stays =
+                    topic != null && topic.name().equals(commit.key.partition().topic());
+            if (!stays) vacated.add(key);
+            if (topic == null) return;
+            ByteBuffer renewed = groups.renewed(value.duplicate(), restoredOffset(commit, topic), nowMs);
+            // An undelete may not have moved it back under its topic's name yet.
+            if (stays) kept.put(key, renewed);
+            else kept.putIfAbsent(groups.withTopic(key.duplicate(), topic.name()), renewed);
+        });
+        kept.forEach((key, value) -> records.add(new SimpleRecord(nowMs, key, value)));
+        for (ByteBuffer key : vacated) if (!kept.containsKey(key)) records.add(new SimpleRecord(nowMs, key, null));
     }
 
-    private ByteBuffer renewed(InternalFormats.Groups groups, InternalFormats.Offsets.Key key, ByteBuffer value) {
-        InternalFormats.Offsets.Commit commit = groups.commit(value.duplicate());
-        TopicPartition partition = key.partition();
-        long endOffset = image.topic(partition.topic())
-                .filter(topic -> commit.topicId().equals(Uuid.ZERO_UUID)
-                        || commit.topicId().equals(topic.id()))
-                .map(topic -> endOffsets.applyAsLong(topic.id(), partition.partition()))
-                .orElse(Long.MAX_VALUE);
-        if (commit.offset() > endOffset) {
-            rewound.add(new LogRepair.RewoundOffset(
-                    key.group(), partition.topic(), partition.partition(), commit.offset(), endOffset));
-        }
-        return groups.renewed(value.duplicate(), Math.min(commit.offset(), endOffset), nowMs);
+    private record StoredCommit(InternalFormats.Offsets.Key key, InternalFormats.Offsets.Commit value) {}
+
+    private Optional<TopicImage> topicOf(StoredCommit commit) {
+        Uuid id = commit.value.topicId();
+        return id.equals(Uuid.ZERO_UUID) ? image.topic(commit.key.partition().topic()) : image.topic(id);
+    }
+
+    private long restoredOffset(StoredCommit commit, TopicImage topic) {
+        int partition = commit.key.partition().partition();
+        long endOffset = endOffsets.applyAsLong(topic.id(), partition);
+        if (commit.value.offset() <= endOffset) return commit.value.offset();
+        rewound.add(new LogRepair.RewoundOffset(
+                commit.key.group(), topic.name(), partition, commit.value.offset(), endOffset));
+        return endOffset;
     }
 
     private void rewindShareStates(LogView log) throws IOException {
@@ -101,7 +122,7 @@ public final class RestoreRepair {
         }
     }
 
-    private static <T> T format(Class<T> type) {
+    public static <T> T format(Class<T> type) {
         return ServiceLoader.load(type, type.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(

@@ -26,7 +26,7 @@ final class TierMutants {
             mutant(
                     "records of open transactions are uploaded",
                     "Planner",
-                    "this.stableEnd = now.view().lastStableOffset();",
+                    "this.stableEnd = now.progress().goal().endOffset();",
                     "this.stableEnd = now.view().highWatermark();",
                     0L),
             mutant(

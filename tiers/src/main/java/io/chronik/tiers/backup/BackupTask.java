@@ -5,14 +5,18 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.replication.WallClock;
+import io.chronik.tiers.backup.cut.CutNodes;
+import io.chronik.tiers.backup.cut.Cuts;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -45,6 +49,12 @@ final class BackupTask {
         ClusterImage image();
 
         boolean mayWrite();
+
+        /// Empty until the metadata version says that all nodes can take part in a cut.
+        Optional<CutNodes> cutNodes();
+
+        /// With the controller's static settings.
+        PointDetails details();
     }
 
     private record Hurry(long sinceMs, boolean replace) {}
@@ -62,6 +72,7 @@ final class BackupTask {
     private volatile @Nullable RuntimeException failure;
 
     // Owned by the thread that runs the task.
+    private final Cuts cuts;
     private @Nullable PointWriter writer;
     private @Nullable Hurry announced;
     private long lastRoundMs;
@@ -73,6 +84,7 @@ final class BackupTask {
         this.roots = roots;
         this.clock = clock;
         startMs = clock.nowMs();
+        cuts = new Cuts(cluster::image, clock, settings.intervalMs());
         stored = BackupViews.Stored.nothing(cluster.id());
     }
 
@@ -83,7 +95,8 @@ final class BackupTask {
         try {
             boolean isDone = round(hurry, periodMs);
             if (isDone) wanted.compareAndSet(hurry, null);
-            return isDone ? periodMs : HURRY_POLL_MS;
+            long pauseMs = isDone ? periodMs : HURRY_POLL_MS;
+            return cluster.cutNodes().isEmpty() ? pauseMs : Math.min(pauseMs, cuts.pauseMs());
         } catch (RuntimeException e) {
             onFailure(e);
             if (hurry != null && (isOverdue(hurry) || e instanceof ForeignBackup)) wanted.compareAndSet(hurry, null);
@@ -94,24 +107,45 @@ final class BackupTask {
     /// False if a client is waiting for partitions that are still being copied.
     private boolean round(@Nullable Hurry hurry, long periodMs) {
         List<NodeProgress> nodes = cluster.progress(hurry != null && !hurry.equals(announced));
+        if (hurry != null && !hurry.equals(announced)) cuts.hurry(hurry.sinceMs);
         announced = hurry;
         nodeProblems = disagreements(nodes);
         if (!cluster.mayWrite())
             throw new Postponed(
                     "the controller cannot reach the store, or the cluster does not own it; see chronik storage status");
         PointWriter points = writer();
-        long timeMs = clock.nowMs();
-        BackupPoint point = points.draft(cluster.image(), timeMs, nodes);
+        BackupPoint point = draft(points, nodes);
+        long timeMs = point.timeMs();
         boolean isDone = hurry == null || point.recoveryPointMs() >= hurry.sinceMs || isOverdue(hurry);
-        if (!isDone && timeMs - lastRoundMs < periodMs) return false;
+        boolean isDue = Math.abs(timeMs - lastRoundMs) >= periodMs;
+        // A cut that has just begun is worth waiting for.
+        boolean writes =
+                point.details().isCut() ? cuts.hasNews() || (isDue && !cuts.isUnderWay(periodMs)) : isDue || isDone;
+        boolean isRequested = hurry != null && isDone;
+        if (!writes && !isRequested) return isDone;
         lastRoundMs = timeMs;
         points.commit(point, hurry != null && hurry.replace);
+        cuts.onWritten(point);
+        if (isRequested) points.keepNewest(timeMs);
         publish(points);
         points.deleteExpired(clock.retentionNowMs());
         publish(points);
         if (failure != null && !(failure instanceof Postponed)) LOG.atInfo().log("backup points are written again");
         failure = null;
         return isDone;
+    }
+
+    private BackupPoint draft(PointWriter points, List<NodeProgress> nodes) {
+        Optional<CutNodes> cutNodes = cluster.cutNodes();
+        cutNodes.ifPresent(reachable ->
+                cuts.advance(reachable, nodes.stream().map(NodeProgress::nodeId).toList()));
+        roots.onCutsChanged(cuts.logs());
+        long timeMs = clock.nowMs();
+        BackupPoint draft = points.draft(cluster.image(), timeMs, nodes, cluster.details());
+        if (cutNodes.isEmpty()) return draft;
+        BackupPoint point = cuts.apply(draft, points.own().orElse(null));
+        cuts.onApplied(point);
+        return point;
     }
 
     private PointWriter writer() {
@@ -187,6 +221,7 @@ final class BackupTask {
         boolean isStarting = nowMs - startMs < (now.pointMs() < 0 ? settings.intervalMs() : RETRY_MS);
         if (!isStarting && (now.recoveryPointMs() < 0 || nowMs - now.recoveryPointMs() > settings.intervalMs())) {
             problems.add(BackupViews.late(now, nowMs, settings.intervalMs()));
+            cuts.obstacle().ifPresent(problems::add);
         }
         RuntimeException failed = failure;
         if (failed != null && !(failed instanceof Postponed && nowMs - startMs < STARTUP_MS)) {

@@ -3,6 +3,7 @@ package io.chronik.tiers.backup;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.WallClock;
@@ -11,9 +12,12 @@ import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.tiers.backup.cut.CutNodes;
+import io.chronik.tiers.backup.cut.NodeCuts;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.copy.CopyStatus;
 import io.chronik.tiers.store.TierPart;
@@ -48,6 +52,8 @@ public final class NodeBackup implements TierPart {
     private final MetadataService metadata;
     private final int nodeId;
     private final BackupPeers peers;
+    private final NodeCuts cuts;
+    private final PointDetails details;
     private final ObjectStore store;
     private final WriteAccess access;
     private final Copier copier;
@@ -65,6 +71,9 @@ public final class NodeBackup implements TierPart {
         this.metadata = cluster.metadata();
         this.nodeId = cluster.nodeId();
         this.peers = new BackupPeers(cluster.peers());
+        this.cuts = new NodeCuts(cluster, copier);
+        this.details =
+                PointDetails.ofNode(nodeId, cluster.node().config().settings().set());
         this.store = store;
         this.access = access;
         this.copier = copier;
@@ -109,6 +118,22 @@ public final class NodeBackup implements TierPart {
                     .setErrorMessage(e.getMessage());
         }
         request.reply(new DescribeClusterResponse(response));
+    }
+
+    /// Waits briefly until the backup has what was committed at `timeMs`, if it can. Blocks.
+    public void catchUp(long timeMs) {
+        long startNs = System.nanoTime();
+        try {
+            BackupStatus status = submit(new BackupRequest.DescribeBackup());
+            if (status.recoveryPointMs() >= timeMs) return;
+            status = submit(new BackupRequest.StartBackup(false));
+            while (status.running() && System.nanoTime() - startNs < FORWARD_TIMEOUT_NS) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+                status = submit(new BackupRequest.DescribeBackup());
+            }
+        } catch (ApiException unavailable) {
+            // The caller reports how far the backup reaches.
+        }
     }
 
     /// Takes a client's request to the controller, also through a failover. Blocks.
@@ -170,13 +195,14 @@ public final class NodeBackup implements TierPart {
                 BackupTask running = task;
                 if (metadata.controllerId() != nodeId) {
                     task = null;
+                    roots.onCutsChanged(List.of());
                 } else if (running == null) {
                     task = new BackupTask(new Nodes(), store, settings, roots, clock);
                     dueNs = System.nanoTime();
                     continue;
                 } else if (System.nanoTime() - dueNs >= 0) {
-                    long startNs = System.nanoTime();
-                    dueNs = startNs + TimeUnit.MILLISECONDS.toNanos(running.run());
+                    long delayNs = TimeUnit.MILLISECONDS.toNanos(running.run());
+                    dueNs = System.nanoTime() + delayNs;
                 }
                 long pauseMs = task == null ? POLL_MS : TimeUnit.NANOSECONDS.toMillis(dueNs - System.nanoTime());
                 if (wakeUps.tryAcquire(Math.clamp(pauseMs, 10, POLL_MS), TimeUnit.MILLISECONDS)) {
@@ -221,6 +247,18 @@ public final class NodeBackup implements TierPart {
         public ClusterImage image() {
             BackupPoints.await(ControllerDecision.here(metadata, _ -> new Decision<>(List.of(), true)));
             return metadata.image();
+        }
+
+        @Override
+        public Optional<CutNodes> cutNodes() {
+            return MetadataVersions.finalized(metadata.image()) >= MetadataVersions.FAULT_TOLERANCE
+                    ? Optional.of(cuts)
+                    : Optional.empty();
+        }
+
+        @Override
+        public PointDetails details() {
+            return details;
         }
 
         @Override

@@ -1,10 +1,12 @@
 package io.chronik.tiers.backup;
 
+import io.chronik.tiers.backup.point.KeptPoint;
 import io.chronik.tiers.backup.point.PointId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Decides which backup points to delete.
 final class PointRetention {
@@ -15,21 +17,37 @@ final class PointRetention {
 
     private PointRetention() {}
 
-    /// Keeps the newest two, the newest complete one, and for `retentionMs` the last of each hour. Each cluster has its
-    /// own hours, so the last point of a cluster outlives the first of its successor.
+    /// Keeps the newest two and the newest complete one. For `retentionMs`, it also keeps the last of each hour, the
+    /// `kept` ones, and all of a cluster that owned the store before.
     ///
     /// @param points oldest first
-    static List<PointId> expired(List<PointId> points, long nowMs, long retentionMs) {
+    static List<PointId> expired(List<PointId> points, List<KeptPoint> kept, long nowMs, long retentionMs) {
+        Set<PointId> exempt = kept.stream()
+                .filter(one -> nowMs - one.sinceMs() < retentionMs)
+                .map(KeptPoint::point)
+                .collect(Collectors.toSet());
         List<PointId> expired = new ArrayList<>();
         Set<Hour> hours = new HashSet<>();
         int newer = 0;
         boolean hasComplete = false;
         for (PointId point : points.reversed()) {
             boolean isLastOfHour = hours.add(new Hour(point.writer(), point.timeMs() / HOUR_MS));
-            boolean isKept = newer++ < ALWAYS_KEPT || (isLastOfHour && nowMs - point.timeMs() < retentionMs);
+            boolean isForeign = point.writer() != points.getLast().writer();
+            boolean isKept = newer++ < ALWAYS_KEPT
+                    || exempt.contains(point)
+                    || ((isLastOfHour || isForeign) && nowMs - point.timeMs() < retentionMs);
             if (!isKept && (hasComplete || !point.complete())) expired.add(point);
             hasComplete |= point.complete();
         }
         return expired.reversed();
+    }
+
+    static boolean isLastOfHour(PointId point, PointId next) {
+        return point.timeMs() / HOUR_MS != next.timeMs() / HOUR_MS;
+    }
+
+    /// Whether the age of `point` says too little about when it was last current.
+    static boolean outlastedItsTime(PointId point, PointId next) {
+        return point.writer() != next.writer() || next.timeMs() - point.timeMs() > HOUR_MS;
     }
 }

@@ -8,8 +8,11 @@ import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.KeptPoint;
+import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SplitImage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +33,10 @@ final class PointWriter {
     private final BackupSettings settings;
     private final Consumer<ClusterImage> beforeWrite;
 
+    private final List<KeptPoint> kept;
+    private final TurningPoints turningPoints = new TurningPoints();
     private List<PointId> listed;
+
     /// The newest point in the store, of any cluster, with the times of its last renewal. Null if it is unreadable.
     private @Nullable BackupPoint newest;
     /// Null until this writer has written a point.
@@ -46,6 +52,7 @@ final class PointWriter {
         this.clusterId = clusterId;
         this.settings = settings;
         this.beforeWrite = beforeWrite;
+        kept = new ArrayList<>(store.kept());
         listed = store.list();
         if (listed.isEmpty()) return;
         try {
@@ -69,13 +76,13 @@ final class PointWriter {
     }
 
     /// The point that describes `image`. Writes nothing.
-    BackupPoint draft(ClusterImage image, long timeMs, List<NodeProgress> nodes) {
+    BackupPoint draft(ClusterImage image, long timeMs, List<NodeProgress> nodes, PointDetails details) {
         long generation = image.tiers().claim().map(StoreClaim::generation).orElse(0L);
         Map<Uuid, List<Long>> completeMs = Completeness.of(image, timeMs, nodes, own().orElse(null));
         BackupPoint.Secrets secrets = settings.keyFile().isPresent()
                 ? BackupPoint.Secrets.INCLUDED
                 : SplitImage.hasSecrets(image) ? BackupPoint.Secrets.OMITTED : BackupPoint.Secrets.NONE;
-        return new BackupPoint(clusterId, generation, timeMs, image, completeMs, secrets);
+        return new BackupPoint(clusterId, generation, timeMs, image, completeMs, secrets, details);
     }
 
     /// Writes `point`, or only renews the newest point if nothing that a restore uses has changed since.
@@ -90,6 +97,7 @@ final class PointWriter {
             if (point.id().complete()) store.renew(listed.getLast(), point.recoveryPointMs());
         } else {
             if (!listed.isEmpty()) checkSuccession(listed.getLast(), point, replace);
+            if (!listed.isEmpty()) keepForRestoresToATime(listed.getLast(), point);
             beforeWrite.accept(point.image());
             store.write(point, key.orElse(null));
             written = new Written(point.id(), fingerprint);
@@ -105,11 +113,35 @@ final class PointWriter {
                 && !listed.isEmpty()
                 && new Written(listed.getLast(), fingerprint).equals(written)
                 && listed.getLast().complete() == point.id().complete()
+                && newest.details().equals(point.details())
                 && restoresTheSame(newest.image(), point.image());
     }
 
+    private void keepForRestoresToATime(PointId last, BackupPoint next) {
+        ClusterImage before = own().map(BackupPoint::image).orElse(next.image());
+        boolean turns = turningPoints.onStep(before, next.image(), PointRetention.isLastOfHour(last, next.id()));
+        if (turns || PointRetention.outlastedItsTime(last, next.id())) keep(last, next.timeMs());
+        if (turns) keep(next.id(), next.timeMs());
+    }
+
+    /// For a point that an operator has asked for.
+    void keepNewest(long nowMs) {
+        keep(listed.getLast(), nowMs);
+    }
+
+    private void keep(PointId id, long sinceMs) {
+        KeptPoint marker = new KeptPoint(id, sinceMs);
+        store.keep(marker);
+        kept.add(marker);
+    }
+
     void deleteExpired(long nowMs) {
-        for (PointId expired : PointRetention.expired(listed, nowMs, settings.retentionMs())) {
+        for (KeptPoint marker : List.copyOf(kept)) {
+            if (nowMs - marker.sinceMs() < settings.retentionMs()) continue;
+            store.release(marker);
+            kept.remove(marker);
+        }
+        for (PointId expired : PointRetention.expired(listed, kept, nowMs, settings.retentionMs())) {
             store.delete(expired);
             listed = listed.stream().filter(id -> !id.equals(expired)).toList();
         }

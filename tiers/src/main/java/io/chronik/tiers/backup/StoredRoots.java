@@ -3,7 +3,6 @@ package io.chronik.tiers.backup;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.collect.BackupRoots;
@@ -18,8 +17,15 @@ public final class StoredRoots implements BackupRoots {
     /// It stays after the write, because a request that has failed can still take effect.
     private volatile ClusterImage lastWritten = ClusterImage.EMPTY;
 
+    private volatile List<RemoteLog> ofCuts = List.of();
+
     public StoredRoots(ObjectStore store) {
         points = new BackupPoints(store);
+    }
+
+    /// `logs` may become part of a point, although the metadata has moved on.
+    void onCutsChanged(List<RemoteLog> logs) {
+        ofCuts = logs;
     }
 
     void beforeWrite(ClusterImage image) {
@@ -32,16 +38,10 @@ public final class StoredRoots implements BackupRoots {
     }
 
     private void visit(Function<List<RemoteLog>, CompletableFuture<Void>> visitor) {
+        BackupPoints.await(visitor.apply(ofCuts));
         BackupPoints.await(visitor.apply(logsOf(lastWritten)));
         for (PointId id : points.list().reversed()) {
-            ClusterImage image;
-            try {
-                image = points.read(id, null).image();
-            } catch (StoreFailure e) {
-                if (e.kind() == StoreFailure.Kind.NO_SUCH_OBJECT) continue; // It has expired since it was listed.
-                throw e;
-            }
-            BackupPoints.await(visitor.apply(logsOf(image)));
+            points.find(id, null).ifPresent(point -> BackupPoints.await(visitor.apply(logsOf(point.image()))));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.admin.backup.ObjectIssue;
+import java.util.function.Predicate;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
@@ -151,6 +152,31 @@ public final class Copier implements AutoCloseable {
     public HoldSource pendingUploads() {
         return new PendingUploads(
                 this, () -> settings.backsUp() && MetadataVersions.finalized(image.get()) >= MetadataVersions.TIERS);
+}
+
+    /// Marks the high watermarks of the `wanted` partitions that this node leads. Each copy will end there once.
+    public CompletableFuture<List<CutMark>> mark(long cutId, Predicate<TopicIdPartition> wanted) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    List<CutMark> marks = new ArrayList<>();
+                    if (isClosed || !settings.backsUp()) return marks;
+                    for (Partition partition : partitions) {
+                        PartitionView view = partition.view();
+                        if (view.leading() && wanted.test(partition.id()))
+                            follow(partition, view).mark(cutId).ifPresent(marks::add);
+                    }
+                    return marks;
+                },
+                lane::execute);
+    }
+
+    /// The marks of these cuts that needed an upload, which starts now at the latest. Other cuts are forgotten.
+    public CompletableFuture<List<CutMark>> marks(Collection<Long> cutIds) {
+        CompletableFuture<List<CutMark>> marks = new CompletableFuture<>();
+        lane.execute(() -> marks.complete(led.values().stream()
+                .flatMap(partition -> partition.marks(cutIds))
+                .toList()));
+        return marks;
     }
 
     /// The partitions that this node leads, and that are backed up or have a copy. A new one appears within a tick.

@@ -8,6 +8,7 @@ import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.upkeep.CopyUpkeep;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ final class LedPartition {
     private final int leaderEpoch;
     private final RetentionGate retention;
     private final Backlog backlog = new Backlog();
+    private final CutMarks marks = new CutMarks();
     private final List<Deletion> deletions = new ArrayList<>(0);
 
     private final CopyUpkeep upkeep;
@@ -115,6 +118,22 @@ final class LedPartition {
         advance();
     }
 
+    /// Empty if the high watermark is not known yet.
+    Optional<CutMark> mark(long cutId) {
+        long wallMs = ports.clock().nowMs();
+        PartitionView view = partition.view();
+        if (!leads(view) || !view.servesLatest()) return Optional.empty();
+        CutMark mark = marks.add(cutId, partition.id(), view, wallMs);
+        if (marks.isPending()) planAtMs = Long.MIN_VALUE;
+        return Optional.of(mark);
+    }
+
+    Stream<CutMark> marks(Collection<Long> cutIds) {
+        if (marks.retain(cutIds)) planAtMs = Long.MIN_VALUE;
+        if (marks.isPending()) advance();
+        return marks.all();
+    }
+
     /// Something has changed that the replica does not show, such as a setting.
     void invalidatePlan() {
         planAtMs = Long.MIN_VALUE;
@@ -156,6 +175,7 @@ final class LedPartition {
         if (inheritedEnd < 0) inheritedEnd = view.lastStableOffset();
         long copiedEnd = Math.max(RemoteLogs.copiedEnd(log, view.log()), emptyEnd);
         backlog.onSeen(view.lastStableOffset(), view.highWatermark(), copiedEnd, nowMs, wallMs);
+        if (marks.isPending() && marks.onSeen(view.log(), log, copiedEnd, manifest(log))) planAtMs = Long.MIN_VALUE;
         CopyStatus published = status;
         if (published != null && published.endOffset() != log.endOffset()) publish(log);
         completeMs = backlog.completeMs();
@@ -182,7 +202,8 @@ final class LedPartition {
         if (!view.tiered()) failDeletions(Errors.NOT_LEADER_OR_FOLLOWER.exception("Tiering has been switched off."));
         if (deletions.isEmpty()) return false;
         long offset = deletions.stream().mapToLong(Deletion::offset).max().orElseThrow();
-        RemoteLog served = log.mode().isServed() ? log : RemoteLogs.tiered(log, view.log(), manifest(log));
+        RemoteLog stable = log.endOffset() > view.lastStableOffset() ? RemoteLogs.emptyAt(log, 0) : log;
+        RemoteLog served = log.mode().isServed() ? log : RemoteLogs.tiered(stable, view.log(), manifest(log));
         commit(log, RemoteLogs.from(served, offset, served.isEmpty() ? Optional.empty() : manifest(log)));
         return true;
     }
@@ -300,7 +321,9 @@ final class LedPartition {
         boolean isInherited =
                 Math.max(RemoteLogs.copiedEnd(log, view.log()), view.log().startOffset()) < inheritedEnd;
         if (isInherited || completeMs < copier.hurriedToMs()) flags.add(Situation.Flag.HURRIED);
-        var progress = new Situation.Progress(backlog.pendingMs(nowMs), completeMs, emptyEnd, flags);
+        if (marks.isDue(view)) flags.add(Situation.Flag.HURRIED);
+        var progress = new Situation.Progress(
+                marks.goal(view, log, wallMs), backlog.pendingMs(nowMs), completeMs, emptyEnd, flags);
         isPlanning = true;
         copier.plan(
                 this,

@@ -44,7 +44,7 @@ final class Planner {
         this.local = now.view().log();
         this.topic = now.topic();
         this.node = now.node();
-        this.stableEnd = now.view().lastStableOffset();
+        this.stableEnd = now.progress().goal().endOffset();
         long copiedEnd =
                 Math.max(RemoteLogs.copiedEnd(log, local), now.progress().emptyEnd());
         this.nextOffset = Math.max(copiedEnd, local.startOffset());
@@ -64,6 +64,9 @@ final class Planner {
 
     private Step ofBackup() {
         long localStart = local.startOffset();
+        // A cut has taken the copy into an open transaction, where a served one must not end.
+        if (isToBeTiered() && RemoteLogs.copiedEnd(log, local) > now.view().lastStableOffset())
+            return new Step.Wait(NEVER);
         if (isToBeTiered()) return new Step.Change(RemoteLogs.tiered(log, local, now.manifest()));
         if (now.has(Situation.Flag.UPLOADING)) return new Step.Wait(NEVER);
         if (!node.backsUp()) return log.isEmpty() ? new Step.Wait(NEVER) : emptied();

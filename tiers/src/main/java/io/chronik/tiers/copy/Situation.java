@@ -29,7 +29,7 @@ record Situation(
     /// @param pendingMs how long the oldest stable record has waited for its upload
     /// @param completeMs see [CopyStatus]
     /// @param emptyEnd compaction has left no batch between the end of the copy and this offset
-    record Progress(long pendingMs, long completeMs, long emptyEnd, Set<Flag> flags) {}
+    record Progress(Goal goal, long pendingMs, long completeMs, long emptyEnd, Set<Flag> flags) {}
 
     enum Flag {
         /// Pending records do not wait for their interval.

@@ -243,8 +243,8 @@ final class Upload {
 
     private RemoteLog remoteLog(ObjectAddress address) {
         boolean isBackup = !base.mode().isServed();
-        boolean hasAllStable =
-                sources.isEmpty() && step.limitOffset() == planned.view().lastStableOffset();
+        Goal goal = planned.progress().goal();
+        boolean hasAllStable = sources.isEmpty() && step.limitOffset() == goal.endOffset();
         boolean compacted =
                 isBackup && (planned.topic().log().compaction().enabled() || (appends() && base.compacted()));
         RemoteLog appended = new RemoteLog(
@@ -259,8 +259,8 @@ final class Upload {
                 open,
                 false,
                 compacted,
-                compacted && appends() && !hasAllStable ? completeMs() : planned.nowMs());
-        return RemoteLogs.from(appended, isBackup && hasAllStable ? local.startOffset() : 0, Optional.of(manifest));
+                compacted && appends() && !hasAllStable ? completeMs() : goal.timeMs());
+        return RemoteLogs.from(appended, isBackup && hasAllStable ? goal.startOffset() : 0, Optional.of(manifest));
     }
 
     private long completeMs() {

@@ -16,6 +16,7 @@ import io.chronik.server.quorum.directory.NodeProperties;
 import io.chronik.server.startup.StartFailure;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.ClusterPlanner;
 import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.store.Stores;
@@ -136,8 +137,9 @@ public final class ClusterRestorer {
     private void restore() {
         RestoreSource source = new BackupSelection(settings, stores)
                 .read(metadata.image().tiers().restores().cluster());
-        ClusterPlanner planner =
-                new ClusterPlanner(source, cluster.node().clock().nowMs());
+        ClusterPlanner planner = new ClusterPlanner(
+                OldestSegments.addTo(source, _ -> true, new CopyReader(stores)),
+                cluster.node().clock().nowMs());
         LOG.atInfo()
                 .addKeyValue("url", source.url())
                 .addKeyValue("point", source.point().id().key())

@@ -5,10 +5,17 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.tiers.restore.load.CopyReader;
+import io.chronik.tiers.restore.plan.ClusterPlanner;
+import io.chronik.tiers.restore.plan.RestoreSource;
+import io.chronik.tiers.restore.plan.TopicPlan;
+import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
@@ -27,20 +34,39 @@ public final class RestoreReports {
                         .ifPresent(topic -> topics.add(topic(
                                 topic.name(), id, origin, index -> image.tiers().remoteLog(id, index)))));
         topics.sort(Comparator.comparing(RestoreReport.Topic::name));
-        return new RestoreReport(
-                image.tiers()
-                        .restores()
-                        .cluster()
-                        .map(restore -> new RestoreReport.Cluster(
-                                restore.url(),
-                                restore.sourceClusterId(),
-                                restore.recoveryPointMs(),
-                                restore.startedMs(),
-                                restore.notes())),
-                topics);
+        return new RestoreReport(image.tiers().restores().cluster().map(RestoreReports::cluster), topics);
     }
 
-    static RestoreReport.Topic topic(String name, Uuid id, TopicOrigin origin, IntFunction<RemoteLog> logs) {
+    /// What `chronik start --restore` would restore with these settings. It only reads the store, and blocks.
+    public static RestoreReport preview(NodeSettings settings, Stores stores, long nowMs) {
+        RestoreSource source = new BackupSelection(RestoreSettings.of(settings), stores).read(Optional.empty());
+        ClusterPlanner planner =
+                new ClusterPlanner(OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), nowMs);
+        return new RestoreReport(
+                Optional.of(cluster(planner.record(settings.set()))),
+                planner.preview(settings.set()).stream()
+                        .map(plan -> topic(plan, plan.origin()))
+                        .toList());
+    }
+
+    private static RestoreReport.Cluster cluster(ClusterRestore restore) {
+        return new RestoreReport.Cluster(
+                restore.url(),
+                restore.sourceClusterId(),
+                restore.recoveryPointMs(),
+                restore.startedMs(),
+                restore.notes());
+    }
+
+    static RestoreReport.Topic topic(TopicPlan plan, TopicOrigin origin) {
+        return topic(
+                plan.name(),
+                plan.id(),
+                origin,
+                index -> plan.partitions().get(index).log());
+    }
+
+    private static RestoreReport.Topic topic(String name, Uuid id, TopicOrigin origin, IntFunction<RemoteLog> logs) {
         List<RestoreReport.Partition> partitions = new ArrayList<>();
         for (TopicOrigin.Range range : origin.partitions()) {
             int index = partitions.size();

@@ -75,7 +75,7 @@ class BackupNodesTest {
     }
 
     @Test
-    void aBackupWaitsForAnOpenTransactionAndGoesOnAfterAFailover() {
+    void aBackupPassesAnOpenTransactionAndGoesOnAfterAFailover() {
         // Given
         start(3, "chronik.storage.url=" + url(), "chronik.backup.enable=true");
         long requestedMs;
@@ -96,14 +96,12 @@ class BackupNodesTest {
             // When
             int other = controller % 3 + 1;
             requestedMs = send(other, new BackupRequest.StartBackup(false)).nowMs();
-            eventually()
-                    .until(() -> send(other, new BackupRequest.DescribeBackup()).nowMs() > requestedMs + 1_000);
+            awaitRecoveryPoint(other, requestedMs);
 
             // Then
-            assertThat(send(other, new BackupRequest.DescribeBackup()).recoveryPointMs())
-                    .isLessThan(requestedMs);
+            assertThat(endOffsetInBackup("orders")).isEqualTo(2);
             producer.commitTransaction();
-            awaitRecoveryPoint(other, requestedMs);
+            awaitRecoveryPoint(other, System.currentTimeMillis());
             assertThat(endOffsetInBackup("orders")).isEqualTo(3);
         }
         requireNonNull(nodes.remove(controller)).close();

@@ -14,9 +14,11 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.backup.cut.CutNodes;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
 import java.io.IOException;
@@ -96,6 +98,16 @@ class BackupTaskTest {
         @Override
         public ClusterImage image() {
             return image;
+        }
+
+        @Override
+        public Optional<CutNodes> cutNodes() {
+            return Optional.empty();
+        }
+
+        @Override
+        public PointDetails details() {
+            return PointDetails.NONE;
         }
 
         @Override
@@ -202,7 +214,7 @@ class BackupTaskTest {
         // Then
         assertThat(points.list()).hasSize(3).startsWith(complete);
         controller.stalledAt.clear();
-        controller.runAfter(1_000);
+        controller.runAfter(48 * HOUR_MS);
         assertThat(points.list()).extracting(PointId::complete).containsExactly(false, true);
     }
 
@@ -350,6 +362,33 @@ class BackupTaskTest {
                 .hasSize(24 + 2 + 1)
                 .contains(27L, 119L, 121L, 122L)
                 .doesNotContain(23L, 120L);
+    }
+
+    @Test
+    void aRequestedPointAndThoseAroundALossAreKeptForTheRetentionTimeAcrossAFailover() {
+        // Given
+        Controller first = running();
+        first.task.hurry(false);
+        first.runAfter(1);
+        Controller second = new Controller("a", first.image.at(100));
+
+        // When
+        for (int endOffset : List.of(11, 12, 13, 3, 4, 5, 6)) {
+            second.image = copied(second.image, 1, endOffset);
+            second.runAfter(1_000);
+        }
+
+        // Then
+        assertThat(points.list())
+                .extracting(id -> points.read(id, null)
+                        .image()
+                        .tiers()
+                        .remoteLog(ORDERS, 1)
+                        .endOffset())
+                .containsExactly(10L, 13L, 3L, 5L, 6L);
+        second.runAfter(24 * HOUR_MS);
+        assertThat(points.list()).hasSize(2);
+        assertThat(points.kept()).isEmpty();
     }
 
     @Test

@@ -126,7 +126,11 @@ final class MarkerSender implements MarkerWriter {
 
         private void append(TopicPartition partition) {
             EndMarker marker = new EndMarker(
-                    end.producer().producerId(), end.producer().epoch(), end.coordinatorEpoch(), !end.commits());
+                    end.producer().producerId(),
+                    end.producer().epoch(),
+                    end.coordinatorEpoch(),
+                    !end.commits(),
+                    CommitTime.of(end));
             var _ = local.append(marker, end.version(), partition, _ -> true)
                     .whenComplete((error, failure) ->
                             onAnswer(partition, failure == null ? error : Errors.forException(failure)));
@@ -143,6 +147,7 @@ final class MarkerSender implements MarkerWriter {
             var request = new WriteTxnMarkersRequest.Builder(List.of(entry));
             if (end.version() < Transaction.RAISING_EPOCHS) {
                 new MarkerStamp(sender, givenUp.get(), leaderEpochs).putOn(request.data);
+                CommitTime.putOn(request.data, end);
             }
             var _ = peers.ask(
                             leader,

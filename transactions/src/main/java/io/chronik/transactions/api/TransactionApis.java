@@ -7,6 +7,7 @@ import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.net.ClientRequest;
@@ -78,6 +79,10 @@ public final class TransactionApis implements ApiHandler {
 
     public Coordinator<?> coordinator() {
         return transactions.coordinator();
+    }
+
+    public CommitPause commits() {
+        return transactions::pauseCommits;
     }
 
     public TransactionVerifier.Coordinators client() {

@@ -27,7 +27,8 @@ record WriteMarkersHandler(MarkerAppends appends, LateMarkers late) implements A
                     entry.producerId(),
                     entry.producerEpoch(),
                     entry.coordinatorEpoch(),
-                    entry.transactionResult() == TransactionResult.ABORT);
+                    entry.transactionResult() == TransactionResult.ABORT,
+                    CommitTime.of(body.data()));
             Map<TopicPartition, CompletableFuture<Errors>> ofProducer =
                     answers.computeIfAbsent(entry.producerId(), _ -> new HashMap<>());
             for (TopicPartition partition : entry.partitions()) {

@@ -23,6 +23,7 @@ public interface MarkerWriter {
             short version,
             Set<TopicPartition> partitions,
             long startMs,
+            long decidedMs,
             BooleanSupplier isWanted) {
         private static final Comparator<TopicPartition> ORDER =
                 Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);

@@ -2,6 +2,7 @@ package io.chronik.transactions.coordinator;
 
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
+import io.chronik.server.coordinator.CommitPause;
 import io.chronik.transactions.coordinator.Decision.Answer;
 import io.chronik.transactions.coordinator.Decision.Change;
 import io.chronik.transactions.coordinator.Decision.EndFirst;
@@ -68,6 +69,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     private final TimelineHashMap<String, Transaction> transactions;
     private final TransactionMemory memory;
+    private final CommitGate gate;
     private final CoordinatorTimer<CoordinatorRecord> timer;
     private final Time time;
     private final Context surroundings;
@@ -84,6 +86,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             SnapshotRegistry snapshots, CoordinatorTimer<CoordinatorRecord> timer, Time time, Context surroundings) {
         this.transactions = new TimelineHashMap<>(snapshots, 0);
         this.memory = new TransactionMemory(snapshots, surroundings.memory);
+        this.gate = new CommitGate(timer);
         this.timer = timer;
         this.time = time;
         this.surroundings = surroundings;
@@ -109,6 +112,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
                 own != null && own.record.equals(record) ? own.transaction : TransactionRecords.transaction(record);
         Transaction before = transaction == null ? transactions.remove(id) : transactions.put(id, transaction);
         memory.onChanged(id, before, transaction);
+        if (transaction != null) gate.onChanged(transaction);
     }
 
     /// Resumes what the previous coordinator left unfinished.
@@ -128,6 +132,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         NotCoordinatorException gone = new NotCoordinatorException("another node coordinates this transaction");
         waiting.values().forEach(all -> all.forEach(each -> each.completeExceptionally(gone)));
         waiting.clear();
+        gate.open();
     }
 
     // ---- Requests ----
@@ -136,6 +141,8 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             String id, TransactionRequest<T> request, long freshProducerId) {
         return switch (request.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
             case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));
+            case Change<T>(Transaction next, T _)
+            when gate.holdsBack(next) -> unchanged(new Outcome.AskAgain<>(gate.whenOpen()));
             case Change<T>(Transaction next, T answer) -> write(id, next, new Outcome.Decided<>(answer));
             case EndFirst<T>(Transaction next) -> write(id, next, new Outcome.AskAgain<>(whenEnded(id)));
             case Wait<T> _ -> unchanged(new Outcome.AskAgain<>(whenEnded(id)));
@@ -218,6 +225,12 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         return all;
     }
 
+    CommitPause.Shard pauseCommits(long durationMs, int partition, int leaderEpoch) {
+        if (durationMs > 0) gate.closeFor(durationMs);
+        else gate.open();
+        return gate.describe(partition, leaderEpoch, transactions.values(), time.milliseconds());
+    }
+
     // ---- Time ----
 
     /// When the timer fires, another transaction may be open, or the clock may have been set back.
@@ -239,6 +252,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     /// Removes expired ids, a limited number at a time.
     private CoordinatorResult<Void, CoordinatorRecord> expire() {
         long oldestMs = time.milliseconds() - CoordinatorTime.doubtMs(time) - surroundings.settings.idExpirationMs();
+        gate.forgetTopicsBefore(oldestMs);
         List<CoordinatorRecord> forgotten = new ArrayList<>();
         int idBytes = 0;
         boolean isFull = false;

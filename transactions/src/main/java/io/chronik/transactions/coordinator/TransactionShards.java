@@ -5,9 +5,11 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.server.coordinator.CommitPause;
 import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import io.chronik.transactions.coordinator.TransactionShard.Outcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +176,15 @@ final class TransactionShards implements CoordinatorShards {
         });
     }
 
+    List<CompletableFuture<CommitPause.Shard>> pauseCommits(long durationMs) {
+        List<CompletableFuture<CommitPause.Shard>> shards = new ArrayList<>();
+        epochs.forEach((partition, epoch) -> shards.add(runtime.scheduleWriteOperation(
+                "pause",
+                new TopicPartition(topic, partition),
+                shard -> new CoordinatorResult<>(List.of(), shard.pauseCommits(durationMs, partition, epoch)))));
+        return shards;
+    }
+
     // ---- Ending ----
 
     /// The outcome is committed: writes the markers, and then logs the completion.
@@ -187,6 +199,7 @@ final class TransactionShards implements CoordinatorShards {
                 ending.version(),
                 ending.partitions(),
                 ending.startMs(),
+                ending.updatedMs(),
                 () -> Objects.equals(epochs.get(partition), epoch));
         var _ = services.markers.write(end).whenComplete((_, failure) -> {
             if (failure == null) complete(id, ending, end);

@@ -4,7 +4,9 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
+import io.chronik.server.coordinator.CommitPause;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -125,6 +127,11 @@ public final class Transactions {
     public CompletableFuture<ProducerAndEpoch> end(
             String id, ProducerAndEpoch producer, boolean commit, short clientVersion) {
         return ask(id, new EndTransaction(producer, commit, clientVersion));
+    }
+
+    /// See [CommitPause#pause].
+    public List<CompletableFuture<CommitPause.Shard>> pauseCommits(long durationMs) {
+        return coordinator.started() ? coordinator.shards().pauseCommits(durationMs) : List.of();
     }
 
     /// Empty when the id is not known.

@@ -21,7 +21,8 @@ public record BackupPoint(
         long timeMs,
         ClusterImage image,
         Map<Uuid, List<Long>> completeMs,
-        Secrets secrets) {
+        Secrets secrets,
+        PointDetails details) {
     public static final long NEVER = -1;
 
     /// Secrets are SCRAM credentials, delegation tokens, the client properties of links, and sensitive configs.
@@ -38,6 +39,20 @@ public record BackupPoint(
 
     public BackupPoint {
         completeMs = Collections.unmodifiableSortedMap(new TreeMap<>(completeMs));
+    }
+
+    public BackupPoint(
+            String clusterId,
+            long generation,
+            long timeMs,
+            ClusterImage image,
+            Map<Uuid, List<Long>> completeMs,
+            Secrets secrets) {
+        this(clusterId, generation, timeMs, image, completeMs, secrets, PointDetails.NONE);
+    }
+
+    public BackupPoint with(ClusterImage otherImage, Map<Uuid, List<Long>> otherCompleteMs, PointDetails otherDetails) {
+        return new BackupPoint(clusterId, generation, timeMs, otherImage, otherCompleteMs, secrets, otherDetails);
     }
 
     public PointId id() {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.Uuid;
@@ -36,15 +37,10 @@ public final class BackupPoints {
 
     /// The newest point that was taken at or before `timeMs`.
     public BackupPoint newestAt(long timeMs, @Nullable BackupKey key) {
-        for (int attempt = 1; ; attempt++) {
-            PointId id = newestIdAt(timeMs);
-            try {
-                return read(id, key);
-            } catch (StoreFailure e) {
-                // A running cluster may have replaced the point since it was listed.
-                if (e.kind() != StoreFailure.Kind.NO_SUCH_OBJECT || attempt == 3) throw e;
-            }
-        }
+        // A running cluster may have replaced the point since it was listed.
+        return find(newestIdAt(timeMs), key)
+                .or(() -> find(newestIdAt(timeMs), key))
+                .orElseGet(() -> read(newestIdAt(timeMs), key));
     }
 
     private PointId newestIdAt(long timeMs) {
@@ -63,9 +59,17 @@ public final class BackupPoints {
 
     /// Without a key, the image lacks the secrets. With one, the point must have been written with that key.
     public BackupPoint read(PointId id, @Nullable BackupKey key) {
-        byte[] bytes = await(store.find(id.key()))
+        return find(id, key)
                 .orElseThrow(
                         () -> new StoreFailure(StoreFailure.Kind.NO_SUCH_OBJECT, name(id.key()) + " does not exist."));
+    }
+
+    /// Like [#read], but empty if the point has been deleted.
+    public Optional<BackupPoint> find(PointId id, @Nullable BackupKey key) {
+        return await(store.find(id.key())).map(bytes -> decode(id, bytes, key));
+    }
+
+    private BackupPoint decode(PointId id, byte[] bytes, @Nullable BackupKey key) {
         BackupPoint point = PointCodec.decode(bytes, key, name(id.key()));
         if (!point.id().equals(id)) {
             throw Envelope.damaged(
@@ -97,7 +101,13 @@ public final class BackupPoints {
                         id, times.stream().map(ms -> Math.max(ms, renewedMs)).toList()));
         long timeMs = Math.max(point.timeMs(), renewedMs);
         return new BackupPoint(
-                point.clusterId(), point.generation(), timeMs, point.image(), completeMs, point.secrets());
+                point.clusterId(),
+                point.generation(),
+                timeMs,
+                point.image(),
+                completeMs,
+                point.secrets(),
+                point.details());
     }
 
     /// Without a key, the secrets are left out.
@@ -112,6 +122,20 @@ public final class BackupPoints {
 
     public void delete(PointId id) {
         await(store.delete(id.key()));
+    }
+
+    public List<KeptPoint> kept() {
+        return await(store.listAll(KeptPoint.PREFIX)).stream()
+                .flatMap(entry -> KeptPoint.ofKey(entry.key()).stream())
+                .toList();
+    }
+
+    public void keep(KeptPoint kept) {
+        await(store.put(kept.key(), Content.of(new byte[] {1})));
+    }
+
+    public void release(KeptPoint kept) {
+        await(store.delete(kept.key()));
     }
 
     private String name(String key) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 ///     commands: count int32 | (size int32 | command as in the metadata log) ...
 ///     secret:   commands
 ///
+/// The [PointDetails] follow the deflated stream inside `plain`, where earlier releases do not look.
 /// The cipher also authenticates `plain`, so with a key nothing in a point can be altered unnoticed.
 final class PointCodec {
     private static final int MAGIC = 0x43484250; // CHBP
@@ -86,6 +88,7 @@ final class PointCodec {
             }
             write(commands, out);
         }
+        if (!point.details().equals(PointDetails.NONE)) point.details().write(new DataOutputStream(bytes));
         return bytes.toByteArray();
     }
 
@@ -152,8 +155,9 @@ final class PointCodec {
     }
 
     private static BackupPoint read(byte[] plain, List<Command> secret, Secrets secrets) throws IOException {
-        try (DataInputStream in = new DataInputStream(
-                new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(plain))))) {
+        try (Inflater inflater = new Inflater();
+                DataInputStream in = new DataInputStream(
+                        new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(plain), inflater)))) {
             String clusterId = in.readUTF();
             long generation = in.readLong();
             long index = in.readLong();
@@ -166,7 +170,10 @@ final class PointCodec {
                 completeMs.put(id, List.copyOf(ofTopic));
             }
             ClusterImage image = apply(apply(ClusterImage.EMPTY, commands(in)), secret);
-            return new BackupPoint(clusterId, generation, timeMs, image.at(index), completeMs, secrets);
+            int end = (int) inflater.getBytesRead();
+            PointDetails details =
+                    PointDetails.read(new DataInputStream(new ByteArrayInputStream(plain, end, plain.length - end)));
+            return new BackupPoint(clusterId, generation, timeMs, image.at(index), completeMs, secrets, details);
         }
     }
 

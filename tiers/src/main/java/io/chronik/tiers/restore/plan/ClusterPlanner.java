@@ -10,6 +10,8 @@ import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.memory.MemoryLimits;
@@ -21,6 +23,7 @@ import io.chronik.tiers.backup.point.BackupPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,7 +78,7 @@ public final class ClusterPlanner {
         if (hasOtherData(image)) throw new InvalidRequestException("the cluster has other data");
         List<Command> commands = new ArrayList<>();
         Optional<ClusterRestore> recorded = image.tiers().restores().cluster();
-        if (recorded.isEmpty()) commands.add(new TierCommand.SetClusterRestore(record()));
+        if (recorded.isEmpty()) commands.add(new TierCommand.SetClusterRestore(record(settings.brokerProperties())));
         else if (recorded.get().isComplete()) return List.of();
         else if (!recorded.get().pointKey().equals(source.point().id().key())) {
             throw new NotControllerException("another controller has begun with another backup point");
@@ -133,9 +136,7 @@ public final class ClusterPlanner {
         if (!image.tiers().restores().isUnfinished()) return List.of();
         TopicPlanner planner = new TopicPlanner(source, settings.effective(catalog, image), nowMs);
         TopicCreation creation = new TopicCreation(image, settings, catalog);
-        List<TopicImage> missing = backup.topicsById().values().stream()
-                // Its producer epochs may be behind those in the partitions, and it may commit what was cut.
-                .filter(topic -> !topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME))
+        List<TopicImage> missing = restoredTopics()
                 .filter(topic -> image.topic(topic.id())
                                 .map(created -> created.partitions().size())
                                 .orElse(0)
@@ -157,7 +158,26 @@ public final class ClusterPlanner {
                 image.tiers().restores().cluster().orElseThrow().completed()));
     }
 
-    private ClusterRestore record() {
+    /// The topics as nodes with these static settings would restore them.
+    public List<TopicPlan> preview(Map<String, String> nodeSettings) {
+        TopicPlanner planner = new TopicPlanner(source, defaults(nodeSettings), nowMs);
+        return restoredTopics()
+                .sorted(Comparator.comparing(TopicImage::name))
+                .map(topic -> planner.plan(topic, TopicPlanner.Target.unchanged(topic)))
+                .toList();
+    }
+
+    private Stream<TopicImage> restoredTopics() {
+        // Its producer epochs may be behind those in the partitions, and it may commit what was cut.
+        return backup.topicsById().values().stream()
+                .filter(topic -> !topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME));
+    }
+
+    private EffectiveConfig defaults(Map<String, String> nodeSettings) {
+        return new EffectiveConfig(new KafkaConfigCatalog(), backup, -1, nodeSettings);
+    }
+
+    public ClusterRestore record(Map<String, String> nodeSettings) {
         BackupPoint point = source.point();
         return new ClusterRestore(
                 source.url(),
@@ -167,7 +187,8 @@ public final class ClusterPlanner {
                 nowMs,
                 isProtected(backup),
                 false,
-                notes());
+                Stream.concat(notes().stream(), PointNotes.of(source, defaults(nodeSettings)).stream())
+                        .toList());
     }
 
     private List<String> notes() {
@@ -199,11 +220,6 @@ public final class ClusterPlanner {
         leftOut("Cluster links", backup.links().links().keySet().stream()).ifPresent(notes::add);
         leftOut("Topics in the trash", backup.trash().oldestFirst().stream().map(TrashedTopic::name))
                 .ifPresent(notes::add);
-        if (backup.topic(Topic.TRANSACTION_STATE_TOPIC_NAME).isPresent()) {
-            notes.add(
-                    "Transactional ids were not restored, and open transactions are aborted. A transaction that wrote after the"
-                            + " recovery point may be committed in some partitions and aborted or missing in others.");
-        }
         if (!source.isOwnStore())
             notes.add("Old records are read from " + source.url() + ". Keep that store until this cluster has"
                     + " copied them, which `chronik storage status` shows.");

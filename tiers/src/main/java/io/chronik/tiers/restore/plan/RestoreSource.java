@@ -3,6 +3,7 @@ package io.chronik.tiers.restore.plan;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
+import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
 /// A backup point, and where it is.
@@ -10,7 +11,28 @@ import org.apache.kafka.common.Uuid;
 /// @param url of the point's store
 /// @param ownUrl of the store of the cluster that is restored to; empty if it has none
 /// @param recoveryPointMs later than the point's own if the source was idle after writing it
-public record RestoreSource(BackupPoint point, String url, String ownUrl, long recoveryPointMs) {
+/// @param isResolved whether the point's addresses are already those of the restored cluster
+/// @param oldestMs by topic, the time from which retention counts for its oldest segment, if that was looked up
+public record RestoreSource(
+        BackupPoint point,
+        String url,
+        String ownUrl,
+        long recoveryPointMs,
+        boolean isResolved,
+        Map<Uuid, Long> oldestMs) {
+    public RestoreSource(BackupPoint point, String url, String ownUrl, long recoveryPointMs) {
+        this(point, url, ownUrl, recoveryPointMs, false, Map.of());
+    }
+
+    /// For a point that was put together from results of [#remoteLog].
+    public RestoreSource withResolved(BackupPoint joined) {
+        return new RestoreSource(joined, url, ownUrl, BackupPoint.NEVER, true, oldestMs);
+    }
+
+    public RestoreSource withOldest(Map<Uuid, Long> times) {
+        return new RestoreSource(point, url, ownUrl, recoveryPointMs, isResolved, times);
+    }
+
     public boolean isOwnStore() {
         return url.equals(ownUrl);
     }
@@ -18,6 +40,7 @@ public record RestoreSource(BackupPoint point, String url, String ownUrl, long r
     /// A partition's copy, with the address of its manifest as the restored cluster must store it.
     public RemoteLog remoteLog(Uuid topicId, int partition) {
         RemoteLog log = point.image().tiers().remoteLog(topicId, partition);
+        if (isResolved) return log;
         return new RemoteLog(
                 log.version(),
                 log.mode(),

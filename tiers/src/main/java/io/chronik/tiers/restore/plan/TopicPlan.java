@@ -4,8 +4,10 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /// A topic as it is to be restored, before its replicas are placed.
@@ -29,5 +31,25 @@ public record TopicPlan(
     public TopicPlan {
         configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
         partitions = List.copyOf(partitions);
+    }
+
+    public TopicPlan with(Map<String, String> moreConfigs, List<String> moreNotes) {
+        SortedMap<String, String> all = new TreeMap<>(configs);
+        all.putAll(moreConfigs);
+        List<String> notes =
+                Stream.concat(origin.notes().stream(), moreNotes.stream()).toList();
+        return new TopicPlan(
+                name,
+                id,
+                replicationFactor,
+                all,
+                partitions,
+                new TopicOrigin(
+                        origin.url(),
+                        origin.name(),
+                        origin.pointMs(),
+                        origin.restoredMs(),
+                        origin.partitions(),
+                        notes));
     }
 }

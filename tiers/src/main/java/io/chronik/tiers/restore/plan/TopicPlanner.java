@@ -50,12 +50,14 @@ public final class TopicPlanner {
 
     private final RestoreSource source;
     private final EffectiveConfig defaults;
+    private final SortedMap<String, String> inherited;
     private final long nowMs;
 
     /// `defaults` are those of the cluster that is restored to.
     public TopicPlanner(RestoreSource source, EffectiveConfig defaults, long nowMs) {
         this.source = source;
         this.defaults = defaults;
+        this.inherited = new InheritedSettings(source.point(), defaults).ofTopics();
         this.nowMs = nowMs;
     }
 
@@ -74,7 +76,9 @@ public final class TopicPlanner {
                 .linkOf(topic.id())
                 .ifPresent(link -> notes.add("It was a mirror of the link " + link + ", and accepts writes now."));
         configs.putAll(target.configs());
+        if (!InternalTopics.contains(topic.name())) keepInherited(configs).ifPresent(notes::add);
 
+        keepUnknownRetention(topic, configs).ifPresent(notes::add);
         boolean loads = InternalTopics.contains(topic.name()) || hasPolicy(configs, TopicConfig.CLEANUP_POLICY_COMPACT);
         List<TopicPlan.Start> starts = new ArrayList<>();
         List<TopicOrigin.Range> ranges = new ArrayList<>();
@@ -95,6 +99,28 @@ public final class TopicPlanner {
         TopicOrigin origin =
                 new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), nowMs, ranges, notes);
         return new TopicPlan(target.name(), target.id(), replicationFactor(topic), configs, starts, origin);
+    }
+
+    private Optional<String> keepInherited(Map<String, String> configs) {
+        SortedMap<String, String> added = new TreeMap<>(inherited);
+        added.keySet().removeAll(configs.keySet());
+        if (added.isEmpty()) return Optional.empty();
+        configs.putAll(added);
+        return Optional.of("Settings that it inherited are its own now, because the defaults here differ: "
+                + InheritedSettings.text(added) + ".");
+    }
+
+    /// A default that nobody has chosen deletes nothing that the old nodes may have been told to keep.
+    private Optional<String> keepUnknownRetention(TopicImage topic, Map<String, String> configs) {
+        String name = TopicConfig.RETENTION_MS_CONFIG;
+        Long oldestMs = source.oldestMs().get(topic.id());
+        if (oldestMs == null || configs.containsKey(name) || !hasPolicy(configs, TopicConfig.CLEANUP_POLICY_DELETE))
+            return Optional.empty();
+        if (oldestMs > nowMs - Long.parseLong(value(configs, name)) || InheritedSettings.isChosen(defaults, name))
+            return Optional.empty();
+        configs.put(name, "-1");
+        return Optional.of(
+                "It has retention.ms=-1 now, because the backup does not say which retention it inherited, and the default would delete records at once. Set the retention that it should have.");
     }
 
     private static RemoteLog restored(RemoteLog copy, @Nullable Cut cut, boolean loads) {

@@ -185,6 +185,25 @@ class PointCodecTest {
         assertThatThrownBy(() -> BackupKey.read(directory.resolve("none"))).hasMessageContaining("no such file");
     }
 
+    @Test
+    void theDetailsFollowTheBytesThatEarlierReleasesRead() {
+        PointDetails details = new PointDetails(
+                3,
+                Map.of("log.retention.ms", "-1"),
+                true,
+                Map.of(new PartitionKey(SampleImages.ORDERS, 1), new PointDetails.Traits(true, 7)));
+        byte[] old = encode(key());
+        int plainStart = 10;
+        int plainEnd = plainStart + ByteBuffer.wrap(old).getInt(plainStart - Integer.BYTES);
+
+        byte[] bytes = PointCodec.encode(point.with(point.image(), point.completeMs(), details), key(), new Random(1));
+
+        assertThat(Arrays.copyOfRange(bytes, plainStart, plainEnd))
+                .isEqualTo(Arrays.copyOfRange(old, plainStart, plainEnd));
+        assertThat(PointCodec.decode(bytes, key(), "point").details()).isEqualTo(details);
+        assertThat(PointCodec.decode(old, key(), "point").details()).isEqualTo(PointDetails.NONE);
+    }
+
     private static BackupPoint pointOf(ClusterImage image) {
         return new BackupPoint(
                 "cluster", 1, 2_000, image, Map.of(SampleImages.ORDERS, List.of(1_000L, 1_500L)), Secrets.INCLUDED);

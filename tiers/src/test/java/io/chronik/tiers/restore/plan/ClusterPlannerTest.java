@@ -21,6 +21,7 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.SampleImages;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -248,6 +249,18 @@ class ClusterPlannerTest {
                 new RemoteLog(9, RemoteLog.Mode.BACKUP, 10, 50, 11, 100, 5, manifest, List.of(OPEN), false, false, 5);
         return image.apply(new Command.CreateTopic(name, id, List.of(partition, partition), new TreeMap<>(configs)))
                 .apply(new TierCommand.SetRemoteLog(id, 0, log));
+    }
+
+    @Test
+    void anUnknownInheritedRetentionDeletesNothingUnlessTheNewNodesHaveOne() {
+        RestoreSource old = source(SampleImages.plain(), "").withOldest(Map.of(SampleImages.ORDERS, 0L));
+        ClusterPlanner late = new ClusterPlanner(old, Duration.ofDays(30).toMillis());
+
+        assertThat(late.preview(Map.of()).getFirst().configs()).containsEntry("retention.ms", "-1");
+        assertThat(late.preview(Map.of("log.retention.hours", "1")).getFirst().configs())
+                .isEmpty();
+        assertThat(new ClusterPlanner(old, 1_000).preview(Map.of()).getFirst().configs())
+                .isEmpty();
     }
 
     private static ClusterImage cluster(int size) {

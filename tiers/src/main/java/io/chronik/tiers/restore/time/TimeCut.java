@@ -1,4 +1,4 @@
-package io.chronik.tiers.restore;
+package io.chronik.tiers.restore.time;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.metadata.tier.RemoteLog;
@@ -10,30 +10,41 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// Finds where a partition's copy ends for a restore to a time: before the first batch with a later timestamp. It reads
-/// the segment that has this batch, from the start of the oldest transaction that may be open there.
+/// Finds where a partition's copy ends for a restore to a time. It reads the segment that has the end, from the start
+/// of the oldest transaction that may be open there.
 final class TimeCut implements CopyReader.BlockSink {
-    private final long timeMs;
+    /// The copy ends before the first batch from `floorOffset` on with a timestamp after `timeMs`, and at
+    /// `limitOffset` at the latest. A timestamp after `copiedMs` is wrong, so an earlier one behind it overrules
+    /// it.
+    record Bounds(long timeMs, long copiedMs, long floorOffset, long limitOffset) {
+        boolean excludes(long endOffset, long maxTimestamp) {
+            return endOffset > limitOffset || (endOffset > floorOffset && maxTimestamp > timeMs);
+        }
+    }
+
+    private final Bounds bounds;
     private final RemoteLog copy;
     /// The base offset of the segment that has the cut, or the log start offset if that is higher.
     private final long searchOffset;
     private final Map<Long, RemoteLog.OpenTransaction> open = new LinkedHashMap<>();
     private long sizeBytes;
-    private long cutOffset = -1;
+    private TopicPlanner.@Nullable Cut cut;
 
-    private TimeCut(long timeMs, RemoteLog copy, long searchOffset, long sizeBytes) {
-        this.timeMs = timeMs;
+    private TimeCut(Bounds bounds, RemoteLog copy, long searchOffset, long sizeBytes) {
+        this.bounds = bounds;
         this.copy = copy;
         this.searchOffset = searchOffset;
         this.sizeBytes = sizeBytes;
     }
 
     /// Empty if the copy has no later batch. Blocks on the store.
-    static Optional<TopicPlanner.Cut> find(CopyReader reader, RemoteLog copy, long timeMs) {
-        List<RemoteSegment> segments = reader.segments(copy, copy.startOffset());
+    static Optional<TopicPlanner.Cut> find(CopyReader reader, JoinedCopy joined, Bounds bounds) {
+        RemoteLog copy = joined.log();
+        List<RemoteSegment> segments = joined.segments();
         List<RemoteSegment> before = segments.stream()
-                .takeWhile(segment -> segment.maxTimestamp() <= timeMs)
+                .takeWhile(segment -> !bounds.excludes(segment.endOffset(), segment.maxTimestamp()))
                 .toList();
         if (before.size() == segments.size()) return Optional.empty();
         long searchOffset =
@@ -42,7 +53,7 @@ final class TimeCut implements CopyReader.BlockSink {
                 ? searchOffset
                 : Math.clamp(before.getLast().openFrom(), copy.startOffset(), searchOffset);
         TimeCut search = new TimeCut(
-                timeMs,
+                bounds,
                 copy,
                 searchOffset,
                 before.stream().mapToLong(RemoteSegment::dataBytes).sum());
@@ -52,9 +63,7 @@ final class TimeCut implements CopyReader.BlockSink {
                         .toList(),
                 fromOffset,
                 search);
-        if (search.cutOffset < 0) return Optional.empty();
-        return Optional.of(
-                new TopicPlanner.Cut(search.cutOffset, search.sizeBytes, List.copyOf(search.open.values()), timeMs));
+        return Optional.ofNullable(search.cut);
     }
 
     @Override
@@ -66,10 +75,16 @@ final class TimeCut implements CopyReader.BlockSink {
             long lastOffset = BatchHeader.lastOffset(batches, at);
             if (lastOffset < copy.startOffset()) continue;
             if (baseOffset >= copy.endOffset()) return false;
-            if (BatchHeader.maxTimestamp(batches, at) > timeMs) {
-                cutOffset = Math.max(baseOffset, copy.startOffset());
-                return false;
-            }
+            long timestampMs = BatchHeader.maxTimestamp(batches, at);
+            if (bounds.excludes(lastOffset + 1, timestampMs)) {
+                if (cut == null)
+                    cut = new TopicPlanner.Cut(
+                            Math.max(baseOffset, copy.startOffset()),
+                            sizeBytes,
+                            List.copyOf(open.values()),
+                            bounds.timeMs);
+                if (timestampMs <= bounds.copiedMs || lastOffset >= bounds.limitOffset) return false;
+            } else cut = null;
             if (lastOffset >= searchOffset) sizeBytes += BatchHeader.sizeBytes(batches, at);
             long producerId = BatchHeader.producerId(batches, at);
             if (BatchHeader.isControl(batches, at)) open.remove(producerId);

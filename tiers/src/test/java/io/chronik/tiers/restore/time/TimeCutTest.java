@@ -1,4 +1,4 @@
-package io.chronik.tiers.restore;
+package io.chronik.tiers.restore.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,13 +51,13 @@ class TimeCutTest {
 
         for (int timeMs = -1; timeMs < 119; timeMs++) {
             // When
-            TopicPlanner.Cut cut = TimeCut.find(reader, copy, timeMs).orElseThrow();
+            TopicPlanner.Cut cut = find(copy, timeMs).orElseThrow();
 
             // Then
             assertThat(cut.endOffset()).isEqualTo(timeMs + 1L);
             assertThat(cut.open()).containsExactlyInAnyOrderElementsOf(openAt.get(timeMs + 1));
         }
-        assertThat(TimeCut.find(reader, copy, 119)).isEmpty();
+        assertThat(find(copy, 119)).isEmpty();
     }
 
     @ParameterizedTest
@@ -91,6 +91,13 @@ class TimeCutTest {
                 object[at] ^= 1;
             }
         }
+    }
+
+    private Optional<TopicPlanner.Cut> find(RemoteLog copy, long timeMs) {
+        return TimeCut.find(
+                reader,
+                new JoinedCopy(copy, reader.segments(copy, 0)),
+                new TimeCut.Bounds(timeMs, Long.MAX_VALUE, 0, Long.MAX_VALUE));
     }
 
     private List<Long> offsets(RemoteLog copy, long fromOffset) {

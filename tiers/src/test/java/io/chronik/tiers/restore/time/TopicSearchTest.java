@@ -1,4 +1,4 @@
-package io.chronik.tiers.restore;
+package io.chronik.tiers.restore.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +34,8 @@ class TopicSearchTest {
         }
 
         // When
-        Optional<BackupPoint> found = TopicSearch.find(points, "orders", timeMs);
+        Optional<BackupPoint> found = TopicSearch.find(points, "orders", timeMs)
+                .map(all -> all.points().getLast());
 
         // Then
         assertThat(found.map(BackupPoint::timeMs)).contains(pointMs);

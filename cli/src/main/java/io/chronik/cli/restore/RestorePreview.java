@@ -1,0 +1,30 @@
+package io.chronik.cli.restore;
+
+import io.chronik.admin.Failure;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.objectstore.StoreMeter;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.tiers.backup.point.BackupFailure;
+import io.chronik.tiers.node.NodeTiers;
+import io.chronik.tiers.restore.RestoreReports;
+import io.chronik.tiers.restore.RestoreSettings;
+import io.chronik.tiers.store.NodeStores;
+import java.io.PrintWriter;
+
+/// `chronik start --restore URL --dry-run`.
+public final class RestorePreview {
+    private RestorePreview() {}
+
+    public static int print(NodeSettings settings, PrintWriter out) {
+        if (settings.set().getOrDefault(RestoreSettings.URL, "").isBlank())
+            throw new Failure("--dry-run needs --restore");
+        try (NodeStores stores = NodeTiers.openStores(settings, new StoreMeter())) {
+            ReportText.print(RestoreReports.preview(settings, stores, System.currentTimeMillis()), out);
+        } catch (StoreFailure | BackupFailure e) {
+            throw new Failure("cannot restore the backup: " + e.getMessage(), e);
+        }
+        out.println("\nDry run: nothing was changed.");
+        out.flush();
+        return 0;
+    }
+}

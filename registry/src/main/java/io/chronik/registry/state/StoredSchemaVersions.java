@@ -1,0 +1,62 @@
+package io.chronik.registry.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.schema.SchemaDefinition;
+import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.server.recovery.InternalFormats;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
+
+/// The versions in the registry's topic, for the restore of a topic from a backup.
+public final class StoredSchemaVersions implements InternalFormats.SchemaVersions {
+    @Override
+    public List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state) {
+        Map<SchemaId, Schema> schemas = new HashMap<>();
+        List<Change.SetVersion> changes = new ArrayList<>();
+        state.forEach((key, value) -> {
+            Change change = decode(key, value);
+            if (change instanceof Change.SetSchema set) schemas.put(set.id(), requireNonNull(set.schema()));
+            if (change instanceof Change.SetVersion set) changes.add(set);
+        });
+        changes.sort(Comparator.comparing(Change.SetVersion::subject).thenComparingInt(Change.SetVersion::number));
+        List<SchemaVersion> versions = new ArrayList<>();
+        for (Change.SetVersion set : changes) {
+            Version version = requireNonNull(set.version());
+            Schema schema = schemas.get(new SchemaId(set.subject().context(), version.id()));
+            if (schema == null) continue;
+            versions.add(new SchemaVersion(
+                    set.subject().qualified(),
+                    set.number(),
+                    version.id(),
+                    Optional.of(schema.guid().toString()),
+                    version.deleted(),
+                    definition(schema.content())));
+        }
+        return versions;
+    }
+
+    private static Change decode(ByteBuffer key, ByteBuffer value) {
+        try {
+            return ChangeCodec.decode(new LogRecord(Utils.toArray(key), Utils.toArray(value)));
+        } catch (UnreadableRecordException e) {
+            throw new Failure("cannot read the backup's schemas: " + e.getMessage(), e);
+        }
+    }
+
+    private static SchemaDefinition definition(SchemaContent content) {
+        return new SchemaDefinition(
+                content.type(),
+                content.text(),
+                content.references(),
+                Optional.of(content.metadata()).filter(json -> !json.isEmpty()),
+                Optional.of(content.ruleSet()).filter(json -> !json.isEmpty()));
+    }
+}

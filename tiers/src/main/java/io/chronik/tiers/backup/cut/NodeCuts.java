@@ -1,0 +1,108 @@
+package io.chronik.tiers.backup.cut;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.server.coordinator.CommitPause;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.tiers.copy.Copier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.Uuid;
+
+/// Carries the requests of a cut between nodes, and serves them on this one. Thread-safe.
+public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNodes {
+    public static final int PEER_TAG = 30_170;
+    private static final Extension<CutNodes.Request, CutNodes.Response> EXTENSION =
+            new Extension<>(PEER_TAG, "consistent backups", CutNodes.Request.class, CutNodes.Response.class);
+
+    /// How long commits wait if the controller never resumes them.
+    private static final long PAUSE_MS = 2_000;
+
+    /// A commit that takes longer is stalled, and the others do not wait for it.
+    private static final long DRAIN_MS = 1_000;
+
+    private static final int TIMEOUT_MS = 5_000;
+
+    @Override
+    public Map<Integer, CutNodes.Response> send(Collection<Integer> nodeIds, CutNodes.Request request) {
+        Map<Integer, CompletableFuture<CutNodes.Response>> sent = new TreeMap<>();
+        for (int nodeId : nodeIds) sent.put(nodeId, sendTo(nodeId, request));
+        awaitAll(sent.values(), TIMEOUT_MS);
+        Map<Integer, CutNodes.Response> responses = new TreeMap<>();
+        sent.forEach((nodeId, response) -> {
+            if (hasSucceeded(response)) responses.put(nodeId, response.resultNow());
+        });
+        return responses;
+    }
+
+    private CompletableFuture<CutNodes.Response> sendTo(int nodeId, CutNodes.Request request) {
+        if (nodeId == cluster.nodeId())
+            return CompletableFuture.supplyAsync(() -> serve(request), Thread::startVirtualThread);
+        return Extensions.ask(cluster.peers().to(nodeId, PeerNetwork.Purpose.BACKUP), EXTENSION, request, TIMEOUT_MS)
+                .thenApply(Optional::orElseThrow);
+    }
+
+    /// Serves the controller's request. Blocks.
+    public void handle(ClientRequest request) {
+        Extensions.respond(request, EXTENSION, this::serve);
+    }
+
+    private CutNodes.Response serve(CutNodes.Request request) {
+        return switch (request) {
+            case PauseCommits() -> new CutNodes.Response(drain(), List.of());
+            case ResumeCommits() -> new CutNodes.Response(pause(0), List.of());
+            case MarkTopics(long cutId, List<Uuid> topicIds) -> {
+                Set<Uuid> wanted = Set.copyOf(topicIds);
+                yield new CutNodes.Response(
+                        List.of(),
+                        copier.mark(cutId, id -> wanted.contains(id.topicId())).join());
+            }
+            case GetMarks(List<Long> cutIds) ->
+                new CutNodes.Response(List.of(), copier.marks(cutIds).join());
+        };
+    }
+
+    private List<CommitPause.Shard> drain() {
+        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MS);
+        for (long waitMs = 1; ; waitMs = Math.min(2 * waitMs, 32)) {
+            List<CommitPause.Shard> shards = pause(PAUSE_MS);
+            long oldestMs = shards.stream()
+                    .mapToLong(CommitPause.Shard::committingMs)
+                    .max()
+                    .orElse(-1);
+            if (oldestMs < 0 || oldestMs >= DRAIN_MS || System.nanoTime() - endNs >= 0) return shards;
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(waitMs));
+        }
+    }
+
+    private List<CommitPause.Shard> pause(long durationMs) {
+        List<CompletableFuture<CommitPause.Shard>> shards =
+                cluster.coordinators().commits().pause(durationMs);
+        awaitAll(shards, DRAIN_MS);
+        return shards.stream()
+                .filter(NodeCuts::hasSucceeded)
+                .map(CompletableFuture::resultNow)
+                .toList();
+    }
+
+    private static void awaitAll(Collection<? extends CompletableFuture<?>> futures, long timeoutMs) {
+        CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, timeoutMs, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static boolean hasSucceeded(Future<?> future) {
+        return future.state() == Future.State.SUCCESS;
+    }
+}

@@ -1,0 +1,118 @@
+package io.chronik.tiers.copy;
+
+import io.chronik.log.read.LogView;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.partitions.RemoteParts;
+import io.chronik.tiers.format.Manifest;
+import io.chronik.tiers.format.RemoteSegment;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// The high watermarks at which a leader's copy must end once, for the cuts of the backup (ADR 0128). A mark that
+/// can no longer be met is dropped, and the controller takes another cut. Owned by the copier's lane.
+final class CutMarks {
+    private record Pending(CutMark mark, Goal goal) {}
+
+    /// Oldest first. The controller keeps only a few cuts.
+    private final List<Pending> pending = new ArrayList<>(0);
+
+    private final List<CutMark> reached = new ArrayList<>(0);
+
+    /// No upload is beyond the mark, because all were planned from earlier views.
+    CutMark add(long cutId, TopicIdPartition id, PartitionView view, long wallMs) {
+        RemoteLog log = RemoteParts.logOf(view);
+        Goal goal = new Goal(view.startOffset(), view.highWatermark(), wallMs);
+        boolean isCopied = log.startOffset() == goal.startOffset()
+                && log.endOffset() == goal.endOffset()
+                && RemoteLogs.matches(log, view.log());
+        boolean isTransactional = view.log().producers().stream()
+                .anyMatch(producer -> producer.coordinatorEpoch() >= 0 || producer.transactionStart() >= 0);
+        CutMark mark = new CutMark(
+                cutId,
+                id.topicId(),
+                id.partition(),
+                view.leaderEpoch(),
+                isTransactional,
+                view.log().cleanEndOffset(),
+                isCopied ? log.version() : -1,
+                Optional.empty());
+        if (!isCopied) pending.add(new Pending(mark, goal));
+        return mark;
+    }
+
+    boolean isPending() {
+        return !pending.isEmpty();
+    }
+
+    /// Call it with each remote log before the next is planned. Returns whether the goal has changed.
+    boolean onSeen(LogView local, RemoteLog log, long copiedEnd, Optional<Manifest> manifest) {
+        int before = pending.size();
+        while (isPending() && settle(pending.getFirst(), local, log, copiedEnd, manifest)) pending.removeFirst();
+        return pending.size() < before;
+    }
+
+    private boolean settle(Pending first, LogView local, RemoteLog log, long copiedEnd, Optional<Manifest> manifest) {
+        Goal goal = first.goal;
+        if (goal.startOffset() >= goal.endOffset()) {
+            reached.add(first.mark.reachedBy(RemoteLogs.emptyAt(log, goal.startOffset()), 0));
+            return true;
+        }
+        // Compaction beyond the mark removes values whose successors the cut lacks.
+        if (local.cleanEndOffset() > goal.endOffset()) return true;
+        if (copiedEnd < goal.endOffset()) return local.startOffset() >= goal.endOffset();
+        if (log.endOffset() <= goal.endOffset()) {
+            startingAt(log, goal.startOffset(), manifest)
+                    .ifPresent(cut -> reached.add(first.mark.reachedBy(cut, local.cleanEndOffset())));
+        }
+        return true;
+    }
+
+    /// Empty if records of the cut were deleted before they were copied. A group may have needed them at the cut.
+    private static Optional<RemoteLog> startingAt(RemoteLog log, long offset, Optional<Manifest> manifest) {
+        List<RemoteSegment> listed = manifest.orElse(Manifest.EMPTY).segments();
+        if (log.startOffset() > offset && (listed.isEmpty() || listed.getFirst().baseOffset() > offset))
+            return Optional.empty();
+        RemoteLog moved = new RemoteLog(
+                log.version(),
+                log.mode(),
+                offset,
+                log.endOffset(),
+                log.lastEpoch(),
+                log.sizeBytes(),
+                log.newestMs(),
+                log.manifest(),
+                log.open(),
+                log.cut(),
+                log.compacted(),
+                log.copiedMs());
+        return Optional.of(RemoteLogs.from(moved, offset, manifest));
+    }
+
+    /// Whether the oldest mark can be copied now. A served copy never passes the last stable offset, because local
+    /// retention follows it.
+    boolean isDue(PartitionView view) {
+        return isPending()
+                && (!view.remote().isServed() || pending.getFirst().goal.endOffset() <= view.lastStableOffset());
+    }
+
+    Goal goal(PartitionView view, RemoteLog log, long wallMs) {
+        if (isDue(view)) return pending.getFirst().goal;
+        long copiedEnd = log.mode().isServed() ? -1 : RemoteLogs.copiedEnd(log, view.log());
+        return new Goal(view.log().startOffset(), Math.max(view.lastStableOffset(), copiedEnd), wallMs);
+    }
+
+    /// Forgets all other cuts. Returns whether the goal may have changed.
+    boolean retain(Collection<Long> cutIds) {
+        reached.removeIf(mark -> !cutIds.contains(mark.cutId()));
+        return pending.removeIf(one -> !cutIds.contains(one.mark.cutId()));
+    }
+
+    Stream<CutMark> all() {
+        return Stream.concat(reached.stream(), pending.stream().map(Pending::mark));
+    }
+}

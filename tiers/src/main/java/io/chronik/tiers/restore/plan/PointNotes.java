@@ -1,0 +1,42 @@
+package io.chronik.tiers.restore.plan;
+
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.tiers.backup.point.BackupPoint;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.internals.Topic;
+
+/// Says where a restored cluster is not the backup's cluster at one moment.
+final class PointNotes {
+    private PointNotes() {}
+
+    static List<String> of(RestoreSource source, EffectiveConfig defaults) {
+        BackupPoint point = source.point();
+        List<String> notes = new ArrayList<>();
+        if (point.image().topic(Topic.TRANSACTION_STATE_TOPIC_NAME).isPresent()) {
+            boolean isWhole = point.details().isCut() && source.recoveryPointMs() != BackupPoint.NEVER;
+            notes.add(
+                    "Transactional ids were not restored, and open transactions are aborted."
+                            + (isWhole
+                                    ? ""
+                                    : " This point is not a consistent cut, so a transaction that wrote after the recovery point may be restored in part."));
+        }
+        if (point.details().isCut()
+                && point.completeMs().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(timeMs -> timeMs > source.recoveryPointMs())) {
+            notes.add(
+                    "The partitions have different recovery points, so later ones may have results of records that earlier ones lack.");
+        }
+        InheritedSettings inherited = new InheritedSettings(point, defaults);
+        if (!inherited.areKnown()) {
+            notes.add(
+                    "The backup does not record the old nodes' settings, such as log.retention.ms. Topics inherit those of the new nodes, so give them the same.");
+        }
+        if (!inherited.ofGroups().isEmpty()) {
+            notes.add("The old nodes had other settings for groups. To keep them, start all nodes with "
+                    + InheritedSettings.text(inherited.ofGroups()) + ".");
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,6 @@
+/// Works out what a topic was at a time, from the backup points around it (ADR 0129). Start at
+/// [io.chronik.tiers.restore.time.TopicAtTime].
+@NullMarked
+package io.chronik.tiers.restore.time;
+
+import org.jspecify.annotations.NullMarked;
