@@ -77,13 +77,26 @@ class MistakesTest {
     }
 
     @Test
-    void recordsThatWereDeletedBeforeTheirUploadAreNamed() {
-        backedUp("visits", "a");
-        send("visits", "b", "c");
+    void aDeletionOfRecordsThatNoPointHasMakesOneFirst() {
+        node.createTopic("fresh", Map.of());
+        send("fresh", "a", "b");
         Instant time = between();
-        deleteRecords("visits", 3);
+        deleteRecords("fresh", 2);
 
-        String report = node.output("topic restore visits --as visits-then --to-time " + time);
+        node.output("topic restore fresh --as fresh-then --to-time " + time);
+
+        assertThat(node.read("fresh-then")).containsExactly("0=a", "1=b");
+    }
+
+    /// No point is made for the deletions of Kafka Streams.
+    @Test
+    void recordsThatWereDeletedBeforeTheirUploadAreNamed() {
+        backedUp("visits-repartition", "a");
+        send("visits-repartition", "b", "c");
+        Instant time = between();
+        deleteRecords("visits-repartition", 3);
+
+        String report = node.output("topic restore visits-repartition --as visits-then --to-time " + time);
 
         assertThat(node.read("visits-then")).containsExactly("0=a");
         assertThat(report).containsPattern("lacks records .* offsets 1 to 2 of partition 0");

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 class BankRestoreTest {
     private static final int RESTORES = Soak.length(2, 20);
     private static final int JOBS = 3;
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Path directory = TempDirs.create("chronik-it-bank");
     private final String url = "file://" + directory.resolve("store");

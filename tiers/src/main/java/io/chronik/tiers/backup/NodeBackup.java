@@ -85,7 +85,9 @@ public final class NodeBackup implements TierPart {
     @Override
     public void onServing(ServingContext serving) {
         askedNs = System.nanoTime();
-        if (settings.enabled()) thread.start();
+        if (!settings.enabled()) return;
+        thread.start();
+        serving.cluster().replicas().holds().register(new PointBeforeDeletion(copier, clock, this::catchUp));
     }
 
     /// Present on the controller, if backup is on.
@@ -127,8 +129,10 @@ public final class NodeBackup implements TierPart {
             BackupStatus status = submit(new BackupRequest.DescribeBackup());
             if (status.recoveryPointMs() >= timeMs) return;
             status = submit(new BackupRequest.StartBackup(false));
-            while (status.running() && System.nanoTime() - startNs < FORWARD_TIMEOUT_NS) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+            while (status.running()
+                    && status.recoveryPointMs() < timeMs
+                    && System.nanoTime() - startNs < FORWARD_TIMEOUT_NS) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS / 5));
                 status = submit(new BackupRequest.DescribeBackup());
             }
         } catch (ApiException unavailable) {

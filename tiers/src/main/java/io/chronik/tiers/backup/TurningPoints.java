@@ -41,8 +41,12 @@ final class TurningPoints {
     }
 
     /// Kafka Streams deletes the records of its repartition topics as soon as it has processed them.
+    static boolean deletesByDesign(String topic) {
+        return InternalTopics.contains(topic) || topic.endsWith("-repartition");
+    }
+
     private boolean dropsRecords(TopicImage topic, ClusterImage before, ClusterImage after) {
-        return !topic.name().endsWith("-repartition")
+        return !deletesByDesign(topic.name())
                 && PartitionKey.of(topic).stream()
                         .anyMatch(key -> drops(
                                 key.logIn(before),

@@ -1,7 +1,6 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.admin.backup.ObjectIssue;
-import java.util.function.Predicate;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -152,7 +153,7 @@ public final class Copier implements AutoCloseable {
     public HoldSource pendingUploads() {
         return new PendingUploads(
                 this, () -> settings.backsUp() && MetadataVersions.finalized(image.get()) >= MetadataVersions.TIERS);
-}
+    }
 
     /// Marks the high watermarks of the `wanted` partitions that this node leads. Each copy will end there once.
     public CompletableFuture<List<CutMark>> mark(long cutId, Predicate<TopicIdPartition> wanted) {
@@ -167,6 +168,15 @@ public final class Copier implements AutoCloseable {
                     }
                     return marks;
                 },
+                lane::execute);
+    }
+
+    /// The records from this offset on may be in no cut yet.
+    public CompletableFuture<Long> cutEndOffset(Partition partition) {
+        return CompletableFuture.supplyAsync(
+                () -> Optional.ofNullable(led.get(partition))
+                        .map(LedPartition::cutEndOffset)
+                        .orElse(0L),
                 lane::execute);
     }
 

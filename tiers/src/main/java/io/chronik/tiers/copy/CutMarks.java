@@ -23,6 +23,8 @@ final class CutMarks {
 
     private final List<CutMark> reached = new ArrayList<>(0);
 
+    private long reachedEnd;
+
     /// No upload is beyond the mark, because all were planned from earlier views.
     CutMark add(long cutId, TopicIdPartition id, PartitionView view, long wallMs) {
         RemoteLog log = RemoteParts.logOf(view);
@@ -41,8 +43,14 @@ final class CutMarks {
                 view.log().cleanEndOffset(),
                 isCopied ? log.version() : -1,
                 Optional.empty());
-        if (!isCopied) pending.add(new Pending(mark, goal));
+        if (isCopied) reachedEnd = goal.endOffset();
+        else pending.add(new Pending(mark, goal));
         return mark;
+    }
+
+    /// Of the newest cut that this leader has reached.
+    long reachedEnd() {
+        return reachedEnd;
     }
 
     boolean isPending() {
@@ -66,6 +74,7 @@ final class CutMarks {
         if (local.cleanEndOffset() > goal.endOffset()) return true;
         if (copiedEnd < goal.endOffset()) return local.startOffset() >= goal.endOffset();
         if (log.endOffset() <= goal.endOffset()) {
+            reachedEnd = goal.endOffset();
             startingAt(log, goal.startOffset(), manifest)
                     .ifPresent(cut -> reached.add(first.mark.reachedBy(cut, local.cleanEndOffset())));
         }

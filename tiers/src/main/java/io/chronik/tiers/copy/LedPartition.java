@@ -128,6 +128,10 @@ final class LedPartition {
         return Optional.of(mark);
     }
 
+    long cutEndOffset() {
+        return marks.reachedEnd();
+    }
+
     Stream<CutMark> marks(Collection<Long> cutIds) {
         if (marks.retain(cutIds)) planAtMs = Long.MIN_VALUE;
         if (marks.isPending()) advance();

@@ -93,7 +93,8 @@ public final class DeleteRecordsHandler implements ApiHandler {
                 var watched = holds.beforeRemoval(replica, endOffset, HoldSource.Cause.DELETE_RECORDS);
                 var _ = watched.thenAcceptAsync(
                         afterwards -> replica.lane().execute(() -> {
-                            switch (replica.deleteRecordsBefore(requested.offset())) {
+                            switch (replica.deleteRecordsBefore(
+                                    requested.offset() == -1 ? endOffset : requested.offset())) {
                                 case Partition.DeleteRecordsResult.Deleted(long startOffset) -> {
                                     afterwards.run();
                                     new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);

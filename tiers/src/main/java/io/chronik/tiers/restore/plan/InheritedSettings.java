@@ -67,7 +67,8 @@ final class InheritedSettings {
                     .filter(then -> !target.nodeValue(name).equals(Optional.of(then)))
                     .ifPresent(then -> differing.put(name, then));
         }
-        CATALOG.keys(ConfigResource.Type.TOPIC).forEach(key -> key.synonyms().forEach(differing::remove));
+        CATALOG.keys(ConfigResource.Type.TOPIC)
+                .forEach(key -> differing.keySet().removeAll(key.synonyms()));
         return differing;
     }
 

@@ -24,7 +24,7 @@ class TopicSearchTest {
     void findsTheOldestPointWithAllRecordsOfTheTopicThatHadTheName(long timeMs, long pointMs) {
         // Given
         for (long takenMs = 100; takenMs <= 600; takenMs += 100) {
-            Uuid id = new Uuid(7, takenMs <= 300 ? 1 : 2);
+            Uuid id = new Uuid(7, takenMs <= 300 ? 1 : takenMs / 200);
             ClusterImage image =
                     SampleImages.withTopic(SampleImages.empty(), takenMs == 600 ? "other" : "orders", id, 1);
             points.write(
