@@ -10,7 +10,7 @@ nightly_stage() {
     ecosystem) integration-tests/run.sh ecosystem ;;
     upgrade) one_test integration-tests/upgrade.sh af6ff0d && one_test integration-tests/upgrade.sh 56d5fe4 ;;
     # Fewer seeds than the minimum would not reach all cases, which the tests check.
-    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
+    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
     fuzz)
       fuzz "$(all_modules | grep -vxE 'simulator|metadata|sql|search')" 100 && fuzz 'metadata sql search' 25
       ;;

@@ -73,7 +73,9 @@ public final class Cluster {
         /// Has the topics that a share group needs, and no consumer groups.
         QUEUE,
         /// Has one or two topics that can be tiered, no consumer groups, and transactions more often.
-        TIERED
+        TIERED,
+        /// Has a queue on topics that can be tiered, at the newest metadata version.
+        COMBINED
     }
 
     Cluster(long seed) {
@@ -83,8 +85,8 @@ public final class Cluster {
     Cluster(long seed, Kind kind) {
         boolean mirror = kind == Kind.MIRROR;
         boolean grows = kind == Kind.GROWING;
-        boolean queue = kind == Kind.QUEUE;
-        boolean tiered = kind == Kind.TIERED;
+        boolean queue = kind == Kind.QUEUE || kind == Kind.COMBINED;
+        boolean tiered = kind == Kind.TIERED || kind == Kind.COMBINED;
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
@@ -108,12 +110,13 @@ public final class Cluster {
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
+        boolean isFinalized = badMachine.exists() || kind == Kind.COMBINED;
         // These seeds stay at the metadata version of an upgrade that is not finalized.
-        if (queue && !badMachine.exists())
+        if (queue && !isFinalized)
             topics.bootstrap().add(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
-        if (tiered && !badMachine.exists())
+        if (tiered && !isFinalized)
             topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
-        if (badMachine.exists())
+        if (isFinalized)
             topics.bootstrap()
                     .addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE));
         if (mirror) topics.addMirror();
@@ -135,6 +138,7 @@ public final class Cluster {
 
     private static ControllerSettings controllerSettings(Faults faults, boolean balances) {
         Map<String, String> properties = new TreeMap<>();
+        properties.put("chronik.storage.url", "file:///simulated");
         properties.put("broker.session.timeout.ms", "300");
         properties.put("chronik.node.disconnect.grace.ms", Integer.toString(faults.disconnectGraceMs()));
         properties.put("controller.quorum.fetch.timeout.ms", "100");
@@ -205,10 +209,15 @@ public final class Cluster {
         if (TRACE) System.out.printf("%9d us  %s%n", time.nowUs(), what.formatted(values));
     }
 
-    /// Before the nodes start.
+    /// Before the nodes start. The last workload applies, and all APIs.
     public void use(Workload next, ClientApis.Extra apis) {
         workload = next;
-        extraApis = apis;
+        ClientApis.Extra earlier = extraApis;
+        extraApis = node -> {
+            var all = new TreeMap<>(earlier.install(node));
+            all.putAll(apis.install(node));
+            return all;
+        };
     }
 
     public Workload workload() {

@@ -38,7 +38,7 @@ public final class QueueSimulation {
 
     private static Result run(Cluster cluster, long seed) {
         Nemesis nemesis = new Nemesis(cluster, new SeededRandom(seed, "nemesis"));
-        SimulatedQueue queue = new SimulatedQueue(cluster, seed);
+        SimulatedQueue queue = new SimulatedQueue(cluster, seed, cluster.oracle()::startOffset);
         QueueOracle oracle = queue.oracle();
         cluster.trace("%s", cluster.faults());
         cluster.nodes().forEach(SimulatedNode::start);
@@ -53,6 +53,12 @@ public final class QueueSimulation {
         nemesis.stop();
         cluster.clients().forEach(SimulatedClient::stop);
         cluster.transactions().ids().forEach(TransactionalId::stop);
+        drain(cluster, queue);
+        return new Result(cluster.digest().hex(), oracle.finishedCount(), oracle.atEnd());
+    }
+
+    static void drain(Cluster cluster, SimulatedQueue queue) {
+        QueueOracle oracle = queue.oracle();
         Oracle.check(
                 runUntil(
                         cluster,
@@ -62,7 +68,6 @@ public final class QueueSimulation {
                 oracle.anyUnfinished());
         queue.stop();
         Oracle.check(runUntil(cluster, oracle, oracle::isStateTopicPruned), "Q10: the state topic is not pruned");
-        return new Result(cluster.digest().hex(), oracle.finishedCount(), oracle.atEnd());
     }
 
     private static boolean producersRest(Cluster cluster) {

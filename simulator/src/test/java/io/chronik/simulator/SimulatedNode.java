@@ -337,8 +337,10 @@ public final class SimulatedNode {
                             id, this, member.metadata(registry), registry, cluster.topics(), cluster.extraApis())
                     : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
-            handlers.putIfAbsent(
-                    ApiKeys.DESCRIBE_CLUSTER, request -> TrashChange.DECISION.onForwarded(controller, request));
+            handlers.merge(
+                    ApiKeys.DESCRIBE_CLUSTER,
+                    request -> TrashChange.DECISION.onForwarded(controller, request),
+                    (other, trash) -> new ProtocolExtensions(Map.of(TrashChange.TAG, trash)).orElse(other));
             this.repairs = Repairs.start(new Repairs.Context(
                     id,
                     registry,

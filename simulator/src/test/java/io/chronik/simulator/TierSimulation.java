@@ -42,7 +42,7 @@ public final class TierSimulation {
 
     private static Result run(Cluster cluster, long seed) {
         Nemesis nemesis = new Nemesis(cluster, new SeededRandom(seed, "nemesis"));
-        SimulatedTiers tiers = new SimulatedTiers(cluster, seed);
+        SimulatedTiers tiers = new SimulatedTiers(cluster, seed, false);
         cluster.trace("%s", cluster.faults());
         cluster.nodes().forEach(SimulatedNode::start);
         cluster.quorum().begin();
@@ -57,6 +57,11 @@ public final class TierSimulation {
         cluster.clients().forEach(SimulatedClient::stop);
         cluster.transactions().ids().forEach(TransactionalId::stop);
         runWhile(cluster, "a producer waits", () -> tiers.hasLostRecords() ? Optional.empty() : anyProducer(cluster));
+        checkAtRest(cluster, tiers);
+        return new Result(cluster.digest().hex(), tiers.situations());
+    }
+
+    static void checkAtRest(Cluster cluster, SimulatedTiers tiers) {
         runWhile(
                 cluster,
                 "a replica does not catch up",
@@ -65,7 +70,6 @@ public final class TierSimulation {
         runWhile(cluster, "S8: garbage is not collected", tiers::anyGarbage);
         runWhile(cluster, "S8: the log cannot be read", tiers::anyUnreadReplica);
         cluster.oracle().checkAcked();
-        return new Result(cluster.digest().hex(), tiers.situations());
     }
 
     private static Optional<String> anyProducer(Cluster cluster) {

@@ -287,6 +287,7 @@ final class Steps {
                 + site.cluster().node(survivor).dataDir());
         site.cluster().start(List.of(survivor));
         site.start();
+        site.chronik("storage claim --force");
         Site.await("the replication factors")
                 .untilAsserted(() -> assertThat(site.chronik("cluster health")).doesNotContain("recovered"));
         reassign(lost, site.cluster().ids());

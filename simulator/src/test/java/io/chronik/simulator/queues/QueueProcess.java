@@ -12,6 +12,8 @@ import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.redrive.NothingRedriven;
+import io.chronik.queues.retention.QueueHolds;
+import io.chronik.queues.retention.QueueUses;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.queues.runtime.RuntimeContext;
 import io.chronik.queues.runtime.SharePartitions;
@@ -29,6 +31,7 @@ import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.simulator.ClientApis;
+import io.chronik.simulator.SimulatedTopics;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.queues.model.Content;
@@ -38,6 +41,8 @@ import io.chronik.simulator.queues.model.WrittenTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -78,6 +83,25 @@ final class QueueProcess {
                 node.process()::quietLane,
                 node.process().slowLane());
         node.node().onClientDrop(this::closeConnections);
+        node.registry()
+                .holds()
+                .register(new QueueHolds(new QueueHolds.Ports(
+                        node.metadata()::image,
+                        this::uses,
+                        store,
+                        () -> CompletableFuture.completedFuture(_ -> Long.MAX_VALUE),
+                        () -> queue.cluster().time().nowMs(),
+                        node.process().quietLane(),
+                        task -> node.process().afterUs(50, task))));
+    }
+
+    private QueueUses uses() {
+        GroupRules rules = queue.rules()
+                .versions()
+                .get(QueueOperator.versionIn(node.metadata().image()));
+        var group = new QueueUses.Group(
+                SimulatedQueue.GROUP, rules.delay() ? Content.DUE_HEADER : "", SimulatedTopics.DEAD_LETTERS, true);
+        return new QueueUses(this, List.of(group), Set.of(SimulatedTopics.DEAD_LETTERS));
     }
 
     private ShareApis build() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.server.share.SharePartitionKey;
 
@@ -51,13 +52,15 @@ public final class SimulatedQueue {
     private int initializedCount;
 
     /// Before the nodes start.
-    public SimulatedQueue(Cluster cluster, long seed) {
+    ///
+    /// @param startOffsets the highest log start offset that a partition has had
+    public SimulatedQueue(Cluster cluster, long seed, IntToLongFunction startOffsets) {
         this.cluster = cluster;
         this.seed = seed;
         this.chance = new SeededRandom(seed, "queue");
         this.conditions = Conditions.any(chance);
         this.rules = new RuleHistory(new SeededRandom(seed, "group settings"));
-        this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
+        this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs, startOffsets);
         this.operator = new QueueOperator(cluster, new SeededRandom(seed, "queue operator"), rules);
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
         cluster.oracle().addListener(oracle::onCommitted);
@@ -104,6 +107,7 @@ public final class SimulatedQueue {
     }
 
     private void startConsumers() {
+        oracle.onGroupCreated();
         int partitionCount = cluster.topics().dataCount();
         long count = chance.between(partitionCount, 4);
         for (int id = 0; id < count; id++) {

@@ -26,6 +26,7 @@ public final class SimulatedTiers {
     private static final int UNCLEAN_PERCENT = 25;
 
     private final Cluster cluster;
+    private final boolean hasQueue;
     private final SeededRandom chance;
     private final SeededRandom ofMove;
     private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
@@ -41,14 +42,15 @@ public final class SimulatedTiers {
     /// By replica: how far the last read has come.
     private final Map<String, Long> positions = new TreeMap<>();
 
-    public SimulatedTiers(Cluster cluster, long seed) {
+    public SimulatedTiers(Cluster cluster, long seed, boolean hasQueue) {
+        this.hasQueue = hasQueue;
         this.cluster = cluster;
         this.chance = new SeededRandom(seed, "tiers");
         this.ofMove = new SeededRandom(seed, "move");
         this.sizes = TierSizes.of(chance);
         this.bucket = new SimulatedBucket(cluster, new SeededRandom(seed, "bucket"), situations);
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            PartitionModel model = new PartitionModel(TopicRules.of(chance));
+            PartitionModel model = new PartitionModel(hasQueue ? TopicRules.tight(chance) : TopicRules.of(chance));
             SeededRandom ofClients = new SeededRandom(seed, "tier clients " + index);
             models.add(model);
             consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, false));
@@ -95,7 +97,7 @@ public final class SimulatedTiers {
     public void start() {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
-        if (chance.percent(UNCLEAN_PERCENT)) new ForcedElection(cluster, chance).start();
+        if (chance.percent(UNCLEAN_PERCENT) && !hasQueue) new ForcedElection(cluster, chance).start();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);
@@ -110,6 +112,11 @@ public final class SimulatedTiers {
     /// Producers can be stuck after an unclean election, as in Kafka.
     public boolean hasLostRecords() {
         return models.get(ForcedElection.PARTITION).isUnclean();
+    }
+
+    /// The operator has given up the records below this offset.
+    public long requestedEndOffset(int index) {
+        return models.get(index).requestedEndOffset();
     }
 
     public TierOperator operator() {

@@ -55,7 +55,7 @@ public final class TierOperator {
         cluster.time().afterMs(delayMs, () -> {
             if (cluster.network().isCalm()) return;
             if (isEnabled(cluster.image(), topic) != enabled) {
-                operator.decide(_ -> List.of(set(topic, enabled)));
+                operator.decide(image -> image.topic(topic).isEmpty() ? List.of() : List.of(set(topic, enabled)));
                 keep(topic, enabled, 20, changes);
             } else if (changes) keep(topic, !enabled, chance.between(1, enabled ? 1_200 : 300), true);
         });

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Checks the queue of one share group, which consumes all data partitions.
@@ -33,6 +34,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - Q9: a leader gives a record to one consumer at a time, and a node that knows it is not the leader to none.
 /// - Q10: the stored state is proportional to the window, and the state topic is pruned.
 /// - Q11: after recovery, every record is finished.
+/// - Q12: retention deletes no job that is not due.
 ///
 /// A promise binds the leader that has made it and all later ones. A replaced leader that has not heard of its
 /// successor yet may still deliver what it has in memory.
@@ -47,15 +49,18 @@ public final class QueueOracle {
     private final Verdicts verdicts;
     private final DeliveryChecks deliveries;
     private final WrittenTopics written;
+    private final long clockSkewMs;
+    private long createdMs = Long.MAX_VALUE;
     private long observedCount;
     private int finishedCount;
 
     /// `clockSkewMs` is how far the wall clock of a node can be ahead of the simulation's.
-    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs) {
+    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs, IntToLongFunction startOffsets) {
+        this.clockSkewMs = clockSkewMs;
         this.cluster = cluster;
         this.rules = rules;
         for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(new ModelPartition(i, rules));
-        this.verdicts = new Verdicts(cluster.oracle()::startOffset, rules.startsAtLatest(), seen);
+        this.verdicts = new Verdicts(startOffsets, rules.startsAtLatest(), seen);
         this.deliveries = new DeliveryChecks(seen, clockSkewMs);
         this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, seen);
     }
@@ -259,6 +264,24 @@ public final class QueueOracle {
                 if (!mayReturn.contains(record)) finish(record, promise);
             }
         };
+    }
+
+    // ---- Retention ----
+
+    public void onGroupCreated() {
+        createdMs = cluster.time().nowMs();
+    }
+
+    /// Retention has deleted the records in [fromOffset, toOffset).
+    public void onExpired(int partition, long fromOffset, long toOffset) {
+        for (long offset = fromOffset; offset < toOffset && !rules.startsAtLatest(); offset++) {
+            ModelRecord job = partitions.get(partition).at(offset);
+            if (job == null
+                    || job.transaction != Transaction.COMMITTED
+                    || job.content.timestampMs() <= createdMs
+                    || !job.rules.always(GroupRules::delay)) continue;
+            check(job.content.dueMs() <= cluster.time().nowMs() + clockSkewMs, "Q12: retention has deleted %s", job);
+        }
     }
 
     // ---- Progress ----

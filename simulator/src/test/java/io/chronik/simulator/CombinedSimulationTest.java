@@ -1,0 +1,26 @@
+package io.chronik.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.simulator.machine.BadMachine;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/// Runs `-Dsim.combined.seeds` seeds from `-Dsim.combined.first` on.
+class CombinedSimulationTest {
+    private static final int SEEDS = Integer.getInteger("sim.combined.seeds", 60);
+    private static final long FIRST = Long.getLong("sim.combined.first", 0);
+
+    @Test
+    void queuesTiersRetentionAndTheTrashKeepTheirPromisesTogether() {
+        List<CombinedSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(seed -> CombinedSimulation.run(BadMachine.mixed(FIRST, seed)))
+                .toList();
+
+        if (SEEDS < 50) return;
+        assertThat(results)
+                .anyMatch(result -> result.wasUndeleted() && result.expiredCount() > 0 && result.finishedCount() > 20);
+    }
+}
