@@ -165,16 +165,19 @@ public final class LogRepair {
         append(partition, log, records);
     }
 
-    /// The new value, if the commit is beyond the end of its partition.
+    /// The new value, without a leader epoch, if the commit does not fit its partition.
     private Optional<ByteBuffer> rewind(Offsets.Key key, ByteBuffer value) {
         RecoveredPartition consumed = byName.get(key.partition());
         Offsets.Commit commit = formats.offsets().commit(value.duplicate());
-        if (consumed == null
-                || isMirror(consumed)
-                || commit.offset() <= consumed.log().endOffset()) return Optional.empty();
+        if (consumed == null || isMirror(consumed)) return Optional.empty();
         if (!commit.topicId().equals(Uuid.ZERO_UUID)
                 && !commit.topicId().equals(consumed.id().topicId())) return Optional.empty();
         long end = consumed.log().endOffset();
+        // A downloaded log has new leader epochs, so a consumer would take it for truncated at the commit's.
+        if (commit.offset() <= end)
+            return isFromStore(consumed)
+                    ? Optional.of(formats.offsets().withOffset(value, commit.offset()))
+                    : Optional.empty();
         rewound.add(new RewoundOffset(
                 key.group(), key.partition().topic(), key.partition().partition(), commit.offset(), end));
         return Optional.of(formats.offsets().withOffset(value, end));
