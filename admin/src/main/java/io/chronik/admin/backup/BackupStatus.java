@@ -11,6 +11,7 @@ import java.util.List;
 /// @param secrets `encrypted`, `omitted` (the cluster has no key), or `none`
 /// @param oldest the few partitions whose copy is the oldest, if there are `problems`
 /// @param running whether the controller is working on a [BackupRequest.StartBackup]
+/// @param objectIssues what the leaders have found, or are working on. `problems` has their sentences.
 public record BackupStatus(
         String url,
         String clusterId,
@@ -25,7 +26,8 @@ public record BackupStatus(
         String secrets,
         List<Partition> oldest,
         boolean running,
-        List<String> problems) {
+        List<String> problems,
+        List<ObjectIssue> objectIssues) {
     /// @param completeMs the copy has everything that was committed at this time
     public record Partition(String topic, int partition, long completeMs) {}
 }

@@ -35,6 +35,15 @@ public record ObjectIssue(Kind kind, int partitions, String detail) {
         return List.copyOf(byKind.values());
     }
 
+    /// Whether the cluster is working on one of them.
+    public static boolean anyPending(List<ObjectIssue> issues) {
+        return issues.stream().anyMatch(issue -> issue.kind != Kind.LOST);
+    }
+
+    public static List<String> problems(List<ObjectIssue> issues) {
+        return issues.stream().flatMap(issue -> issue.problem().stream()).toList();
+    }
+
     /// A sentence for the operator.
     public Optional<String> problem() {
         if (kind == Kind.UNCHECKED && detail.isEmpty()) return Optional.empty();

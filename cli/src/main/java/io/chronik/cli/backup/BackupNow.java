@@ -2,6 +2,7 @@ package io.chronik.cli.backup;
 
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.WaitOptions;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Option;
         name = "now",
         description = {
             "Copy everything that is committed now, and wait until the backup has it.",
+            "Also checks the stored objects. Exits with 1 if one is missing or damaged, and cannot be uploaded again.",
             "A partition with an open transaction is copied when that ends."
         },
         footer = {"", "Examples:", "  chronik backup now", "  chronik backup now --max-wait 600"})
@@ -48,14 +50,15 @@ final class BackupNow implements Callable<Integer> {
             if (waiting.isWanted()) waiting.until("the backup", output, () -> progress(client, started.nowMs()));
             BackupStatus status = describe(client);
             output.show(status, out -> BackupText.print(status, out));
+            return status.objectIssues().stream().anyMatch(issue -> issue.kind() == ObjectIssue.Kind.LOST) ? 1 : 0;
         }
-        return 0;
     }
 
     /// Null once the backup has everything that was committed at `requestedMs`.
     private @Nullable String progress(ExtensionClient client, long requestedMs) {
         BackupStatus status = describe(client);
-        if (status.recoveryPointMs() >= requestedMs) return null;
+        if (status.recoveryPointMs() >= requestedMs && !status.running())
+            return ObjectIssue.anyPending(status.objectIssues()) ? BackupText.progress(status) : null;
         // A new controller does not know the request, and the old one keeps it only for a while.
         return BackupText.progress(status.running() ? status : start(client));
     }

@@ -6,6 +6,7 @@ import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
+import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.BackupViews;
 import io.chronik.tiers.store.NodeStores;
 import java.util.concurrent.Callable;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Mixin;
         name = "status",
         description = {
             "Show the recovery point: the time up to which a restore has everything.",
-            "Asks the cluster, or with --url reads the store. Exits with 1 if the backup has a problem or no recovery point."
+            "Asks the cluster, or with --url reads the store. Exits with 1 if the backup is stale, lacks objects or has"
+                    + " another problem."
         },
         footer = {"", "Examples:", "  chronik backup status", "  chronik backup status --url s3://acme-chronik/prod"})
 final class BackupStatusCommand implements Callable<Integer> {
@@ -43,7 +45,10 @@ final class BackupStatusCommand implements Callable<Integer> {
 
     private BackupStatus fromStore() {
         try (NodeStores stores = location.open()) {
-            return BackupViews.ofStore(stores.of(""), System.currentTimeMillis());
+            return BackupViews.ofStore(
+                    stores,
+                    System.currentTimeMillis(),
+                    BackupSettings.of(location.settings()).intervalMs());
         }
     }
 

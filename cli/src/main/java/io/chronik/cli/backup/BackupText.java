@@ -69,6 +69,7 @@ final class BackupText {
     /// What a backup is waiting for.
     static String progress(BackupStatus status) {
         if (!status.problems().isEmpty()) return "waiting: " + OneLine.of(String.join("; ", status.problems()));
+        if (!status.objectIssues().isEmpty()) return "checking the stored objects";
         return "copying; partitions with an open transaction wait for its end";
     }
 

@@ -187,6 +187,7 @@ class RestoreTest {
         }
         try (LocalNode second =
                 new LocalNode(directory.resolve("second"), "chronik.restore.url=" + ownUrl, key(), UNSECURED)) {
+            assertThat(second.findings()).anyMatch(finding -> finding.contains("has no backup of its own"));
             assertThat(second.read("events")).containsExactly("0=v0", "1=v1", "2=v2", "3=v3", "4=v4");
             assertThat(second.read("payments")).containsExactly("0=whole", "4=late", "8=new");
             assertThat(second.read("balances")).containsExactly("0=whole", "4=late", "8=new");

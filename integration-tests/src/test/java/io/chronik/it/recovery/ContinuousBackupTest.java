@@ -48,6 +48,9 @@ class ContinuousBackupTest {
         // When
         page.run("chronik backup now");
         page.runAsShown("chronik backup status");
+        Files.delete(anySegment());
+        assertThat(page.run("status --url", 1).out()).contains("is missing");
+        page.run("chronik backup now");
         node.kill();
 
         // Then

@@ -23,6 +23,11 @@ record BackupPeers(PeerNetwork network) {
     /// From the controller. If `hurry`, the node also starts copying what it has at this moment.
     record GetProgress(boolean hurry) implements Request {}
 
+    /// From the node that an operator has asked for a backup.
+    record CheckObjects() implements Request {}
+
+    record Begun() implements Response {}
+
     record Progress(NodeProgress node) implements Response {}
 
     /// To the controller: a client's request, which the sender has authorized.
@@ -32,6 +37,10 @@ record BackupPeers(PeerNetwork network) {
 
     CompletableFuture<NodeProgress> progress(int nodeId, boolean hurry) {
         return send(nodeId, new GetProgress(hurry)).thenApply(response -> ((Progress) response).node());
+    }
+
+    CompletableFuture<Response> checkObjects(int nodeId) {
+        return send(nodeId, new CheckObjects());
     }
 
     CompletableFuture<BackupStatus> forward(int controllerId, BackupRequest request) {

@@ -31,7 +31,9 @@ public record BackupService(Optional<NodeBackup> backup) implements ExtensionSer
 
     @Override
     public BackupStatus handle(BackupRequest request, ClientPermissions permissions) {
-        return backup.orElseThrow(BackupService::switchedOff).submit(request);
+        NodeBackup node = backup.orElseThrow(BackupService::switchedOff);
+        if (request instanceof BackupRequest.StartBackup) node.checkObjects();
+        return node.submit(request);
     }
 
     @Override

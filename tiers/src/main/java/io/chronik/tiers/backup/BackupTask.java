@@ -1,6 +1,7 @@
 package io.chronik.tiers.backup;
 
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -57,7 +59,7 @@ final class BackupTask {
         PointDetails details();
     }
 
-    private record Hurry(long sinceMs, boolean replace) {}
+    private record Hurry(long sinceMs, boolean replace, boolean awaitsObjects) {}
 
     private final Cluster cluster;
     private final ObjectStore store;
@@ -65,6 +67,8 @@ final class BackupTask {
     private final StoredRoots roots;
     private final WallClock clock;
     private final long startMs;
+    private final AtomicBoolean isChecking = new AtomicBoolean();
+    private final ReportedIssues issues = new ReportedIssues();
 
     private final AtomicReference<@Nullable Hurry> wanted = new AtomicReference<>();
     private volatile BackupViews.Stored stored;
@@ -96,6 +100,8 @@ final class BackupTask {
             boolean isDone = round(hurry, periodMs);
             if (isDone) wanted.compareAndSet(hurry, null);
             long pauseMs = isDone ? periodMs : HURRY_POLL_MS;
+            if (cluster.cutNodes().isPresent() && ObjectIssue.anyPending(issues.shown()))
+                pauseMs = Math.min(pauseMs, RETRY_MS);
             return cluster.cutNodes().isEmpty() ? pauseMs : Math.min(pauseMs, cuts.pauseMs());
         } catch (RuntimeException e) {
             onFailure(e);
@@ -110,13 +116,16 @@ final class BackupTask {
         if (hurry != null && !hurry.equals(announced)) cuts.hurry(hurry.sinceMs);
         announced = hurry;
         nodeProblems = disagreements(nodes);
+        if (issues.onProgress(nodes, clock.nowMs())) cuts.hurry(clock.nowMs());
         if (!cluster.mayWrite())
             throw new Postponed(
                     "the controller cannot reach the store, or the cluster does not own it; see chronik storage status");
         PointWriter points = writer();
         BackupPoint point = draft(points, nodes);
         long timeMs = point.timeMs();
-        boolean isDone = hurry == null || point.recoveryPointMs() >= hurry.sinceMs || isOverdue(hurry);
+        boolean isDone = hurry == null
+                || (point.recoveryPointMs() >= hurry.sinceMs && (!hurry.awaitsObjects || issues.areSettledIn(point)))
+                || isOverdue(hurry);
         boolean isDue = Math.abs(timeMs - lastRoundMs) >= periodMs;
         // A cut that has just begun is worth waiting for.
         boolean writes =
@@ -126,6 +135,7 @@ final class BackupTask {
         lastRoundMs = timeMs;
         points.commit(point, hurry != null && hurry.replace);
         cuts.onWritten(point);
+        issues.onWritten(point);
         if (isRequested) points.keepNewest(timeMs);
         publish(points);
         points.deleteExpired(clock.retentionNowMs());
@@ -198,13 +208,21 @@ final class BackupTask {
         return problems;
     }
 
+    /// The next [#hurry] also waits for the checks that the leaders have begun.
+    void awaitObjects() {
+        isChecking.set(true);
+    }
+
     /// The next rounds wait for everything that is committed now. Returns the status at that time.
     BackupStatus hurry(boolean replace) {
         if (failure instanceof ForeignBackup foreign && !replace) {
             throw new InvalidRequestException("Cannot back up: " + foreign.getMessage());
         }
         long nowMs = clock.nowMs();
-        wanted.updateAndGet(before -> new Hurry(nowMs, replace || (before != null && before.replace)));
+        boolean awaits = isChecking.getAndSet(false);
+        wanted.updateAndGet(before -> before == null
+                ? new Hurry(nowMs, replace, awaits)
+                : new Hurry(nowMs, replace || before.replace, awaits || before.awaitsObjects));
         return status(nowMs);
     }
 
@@ -228,6 +246,8 @@ final class BackupTask {
             problems.add("no backup point can be written: " + failed.getMessage());
         }
         if (now.secrets().equals("omitted")) problems.add(BackupViews.withoutSecrets());
-        return BackupViews.status(store.url(), now, nowMs, settings.intervalMs(), running, problems);
+        List<ObjectIssue> shown = issues.shown();
+        problems.addAll(ObjectIssue.problems(shown));
+        return BackupViews.status(store.url(), now, nowMs, settings.intervalMs(), running, problems, shown);
     }
 }

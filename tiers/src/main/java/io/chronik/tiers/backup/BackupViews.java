@@ -1,11 +1,13 @@
 package io.chronik.tiers.backup;
 
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,15 +20,20 @@ public final class BackupViews {
     private BackupViews() {}
 
     /// Reads the status from the store alone. Blocks.
-    public static BackupStatus ofStore(ObjectStore store, long nowMs) {
+    ///
+    /// @param intervalMs how old the recovery point may be, if the store does not say
+    public static BackupStatus ofStore(Stores stores, long nowMs, long intervalMs) {
+        ObjectStore store = stores.of("");
         BackupPoints points = new BackupPoints(store);
         BackupPoint written = points.newest(null);
         BackupPoint point = points.renewed(written);
         List<String> problems = new ArrayList<>();
         if (point.recoveryPointMs() == BackupPoint.NEVER) problems.add(incomplete(point));
         if (point.secrets() == BackupPoint.Secrets.OMITTED) problems.add(withoutSecrets());
+        StoredChecks.staleness(store, point, nowMs, intervalMs).ifPresent(problems::add);
+        problems.addAll(StoredChecks.objects(stores, point));
         Stored stored = Stored.of(point, written.timeMs(), points.list().size());
-        return status(store.url(), stored, nowMs, -1, false, problems);
+        return status(store.url(), stored, nowMs, -1, false, problems, List.of());
     }
 
     /// The part of a status that changes only when the store does.
@@ -76,7 +83,13 @@ public final class BackupViews {
     }
 
     static BackupStatus status(
-            String url, Stored stored, long nowMs, long intervalMs, boolean running, List<String> problems) {
+            String url,
+            Stored stored,
+            long nowMs,
+            long intervalMs,
+            boolean running,
+            List<String> problems,
+            List<ObjectIssue> issues) {
         return new BackupStatus(
                 url,
                 stored.clusterId,
@@ -91,7 +104,8 @@ public final class BackupViews {
                 stored.secrets,
                 problems.isEmpty() ? List.of() : stored.oldest,
                 running,
-                problems);
+                problems,
+                issues);
     }
 
     /// What an operator should know about a point that is otherwise intact.

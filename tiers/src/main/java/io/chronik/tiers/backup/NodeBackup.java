@@ -2,6 +2,7 @@ package io.chronik.tiers.backup;
 
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
@@ -97,7 +98,12 @@ public final class NodeBackup implements TierPart {
 
     public List<String> findings() {
         Optional<BackupStatus> status = status();
-        if (status.isPresent()) return status.get().problems();
+        if (status.isPresent()) {
+            List<String> ofLeaders = ObjectIssue.problems(status.get().objectIssues());
+            return status.get().problems().stream()
+                    .filter(problem -> !ofLeaders.contains(problem))
+                    .toList();
+        }
         long silentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNs);
         if (!settings.enabled() || silentMs - SILENCE_SLACK_MS < settings.intervalMs()) return List.of();
         return List.of("the controller has not asked node " + nodeId + " about its backup for " + silentMs / 1_000
@@ -112,6 +118,7 @@ public final class NodeBackup implements TierPart {
             response = BackupPeers.EXTENSION.response(
                     switch (BackupPeers.EXTENSION.requestIn(carrier)) {
                         case BackupPeers.GetProgress(boolean hurry) -> new BackupPeers.Progress(progress(hurry));
+                        case BackupPeers.CheckObjects() -> checkOwnObjects();
                         case BackupPeers.Forward(BackupRequest forwarded) -> new BackupPeers.Status(decide(forwarded));
                     });
         } catch (ApiException e) {
@@ -138,6 +145,24 @@ public final class NodeBackup implements TierPart {
         } catch (ApiException unavailable) {
             // The caller reports how far the backup reaches.
         }
+    }
+
+    /// Has all nodes begin to check their objects. One that does not respond cannot report progress either. Blocks.
+    void checkObjects() {
+        var responses = metadata.image().nodes().values().stream()
+                .filter(node -> !node.fenced()
+                        && node.id() != nodeId
+                        && node.metadataVersions().newest() >= MetadataVersions.FAULT_TOLERANCE)
+                .map(node -> peers.checkObjects(node.id()).handle((_, _) -> true))
+                .toList();
+        checkOwnObjects();
+        responses.forEach(CompletableFuture::join);
+    }
+
+    private BackupPeers.Begun checkOwnObjects() {
+        copier.checkObjects();
+        controllerTask().ifPresent(BackupTask::awaitObjects);
+        return new BackupPeers.Begun();
     }
 
     /// Takes a client's request to the controller, also through a failover. Blocks.
@@ -181,7 +206,8 @@ public final class NodeBackup implements TierPart {
                         copy.partition().topicId(), copy.partition().partition(), copy.endOffset(), copy.completeMs()))
                 .toList();
         long index = metadata.image().appliedIndex();
-        return new NodeProgress(nodeId, settings.enabled(), keyFingerprint(), index, clock.nowMs(), partitions);
+        return new NodeProgress(
+                nodeId, settings.enabled(), keyFingerprint(), index, clock.nowMs(), partitions, copier.objectIssues());
     }
 
     private String keyFingerprint() {

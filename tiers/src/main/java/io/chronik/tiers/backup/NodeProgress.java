@@ -1,5 +1,6 @@
 package io.chronik.tiers.backup;
 
+import io.chronik.admin.backup.ObjectIssue;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
@@ -8,7 +9,14 @@ import org.apache.kafka.common.Uuid;
 /// @param index of that node's metadata, which has the remote logs that `partitions` describe
 /// @param nowMs that node's clock
 /// @param key the fingerprint of its backup key, or empty
-record NodeProgress(int nodeId, boolean enabled, String key, long index, long nowMs, List<Copy> partitions) {
+record NodeProgress(
+        int nodeId,
+        boolean enabled,
+        String key,
+        long index,
+        long nowMs,
+        List<Copy> partitions,
+        List<ObjectIssue> objectIssues) {
     /// A remote log that ends at `endOffset` has everything that was committed at `completeMs`.
     record Copy(Uuid topicId, int partition, long endOffset, long completeMs) {}
 
@@ -19,6 +27,6 @@ record NodeProgress(int nodeId, boolean enabled, String key, long index, long no
         List<Copy> corrected = partitions.stream()
                 .map(copy -> new Copy(copy.topicId, copy.partition, copy.endOffset, copy.completeMs - aheadMs))
                 .toList();
-        return new NodeProgress(nodeId, enabled, key, index, controllerMs, corrected);
+        return new NodeProgress(nodeId, enabled, key, index, controllerMs, corrected, objectIssues);
     }
 }

@@ -42,6 +42,10 @@ final class PointWriter {
     /// Null until this writer has written a point.
     private @Nullable Written written;
 
+    /// The point before the newest may need objects that are damaged or in another store. An idle cluster would keep it
+    /// for ever, so it writes one more.
+    private boolean followsReplacedObjects;
+
     private record Written(PointId id, String keyFingerprint) {}
 
     /// Reads where the previous controller left off.
@@ -93,7 +97,10 @@ final class PointWriter {
         Optional<BackupKey> key = settings.key();
         String fingerprint = key.map(BackupKey::fingerprint).orElse("");
         listed = store.list();
-        if (isRenewable(point, fingerprint)) {
+        boolean isUnchanged = isRenewable(point, fingerprint);
+        Optional<PointId> damaged =
+                isUnchanged ? Optional.of(listed.getLast()).filter(id -> !isIntact(id)) : Optional.empty();
+        if (isUnchanged && damaged.isEmpty() && !followsReplacedObjects) {
             if (point.id().complete()) store.renew(listed.getLast(), point.recoveryPointMs());
         } else {
             if (!listed.isEmpty()) checkSuccession(listed.getLast(), point, replace);
@@ -101,11 +108,43 @@ final class PointWriter {
             beforeWrite.accept(point.image());
             store.write(point, key.orElse(null));
             written = new Written(point.id(), fingerprint);
+            followsReplacedObjects = own().filter(before -> replacesObjects(before.image(), point.image()))
+                    .isPresent();
             listed = Stream.concat(listed.stream(), Stream.of(point.id()))
                     .distinct()
                     .toList();
         }
         newest = point;
+        // It would stop the collector. Its successor has the same content, and is kept in its place.
+        damaged.filter(id -> !id.equals(point.id())).ifPresent(id -> {
+            keepNewest(point.timeMs());
+            store.delete(id);
+            listed = store.list();
+        });
+    }
+
+    private boolean isIntact(PointId id) {
+        try {
+            store.read(id, null);
+            return true;
+        } catch (StoreFailure e) {
+            if (e.kind() != StoreFailure.Kind.DAMAGED_OBJECT) throw e;
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the newest backup point is damaged; writing a new one");
+            return false;
+        }
+    }
+
+    private static boolean replacesObjects(ClusterImage before, ClusterImage after) {
+        return before.tiers().logs().entrySet().stream()
+                .anyMatch(topic -> topic.getValue().entrySet().stream().anyMatch(partition -> {
+                    RemoteLog old = partition.getValue();
+                    RemoteLog now = after.tiers().remoteLog(topic.getKey(), partition.getKey());
+                    if (old.isEmpty() || now.isEmpty() || old.manifest().equals(now.manifest())) return false;
+                    return old.endOffset() == now.endOffset()
+                            || !old.manifest().orElseThrow().url().isEmpty();
+                }));
     }
 
     private boolean isRenewable(BackupPoint point, String fingerprint) {

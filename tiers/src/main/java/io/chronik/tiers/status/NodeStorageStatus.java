@@ -1,5 +1,6 @@
 package io.chronik.tiers.status;
 
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.admin.storage.StorageStatus.LocalLog;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
@@ -47,8 +48,8 @@ public record NodeStorageStatus(ClusterContext cluster, Optional<StorageParts> p
     private List<String> storeProblems() {
         List<String> problems = new ArrayList<>();
         parts.ifPresent(used -> problems.addAll(used.collector().findings()));
-        parts.ifPresent(used ->
-                used.copier().objectIssues().forEach(issue -> issue.problem().ifPresent(problems::add)));
+        parts.ifPresent(
+                used -> problems.addAll(ObjectIssue.problems(used.copier().objectIssues())));
         parts.ifPresent(used -> used.backfill().problem().ifPresent(problems::add));
         if (cluster.metadata().controllerId() == cluster.nodeId())
             withoutBackup().ifPresent(problems::add);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.backup.BackupStatus;
+import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.tier.ClusterRestore;
@@ -21,6 +22,8 @@ import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
+import io.chronik.tiers.owner.Heartbeat;
+import io.chronik.tiers.store.NodeStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +51,7 @@ class BackupTaskTest {
     private final BackupPoints points = new BackupPoints(store);
     private final StoredRoots roots = new StoredRoots(store);
     private long nowMs = START_MS;
+    private List<ObjectIssue> issues = List.of();
     private Optional<Path> keyFile = Optional.empty();
 
     /// A controller whose one node leads `orders`, and has copied all of it unless it is told otherwise.
@@ -90,7 +94,7 @@ class BackupTaskTest {
                             stalledAt.getOrDefault(index, nowMs)))
                     .toList();
             return Stream.concat(
-                            Stream.of(new NodeProgress(1, true, "", image.appliedIndex(), nowMs, copies)),
+                            Stream.of(new NodeProgress(1, true, "", image.appliedIndex(), nowMs, copies, issues)),
                             others.stream())
                     .toList();
         }
@@ -122,8 +126,12 @@ class BackupTaskTest {
         return controller;
     }
 
+    private BackupStatus storedStatus() {
+        return BackupViews.ofStore(new NodeStores(Optional.of(store.url()), _ -> store), nowMs, INTERVAL_MS);
+    }
+
     private long storedRecoveryPointMs() {
-        return BackupViews.ofStore(store, nowMs).recoveryPointMs();
+        return storedStatus().recoveryPointMs();
     }
 
     @Test
@@ -192,10 +200,7 @@ class BackupTaskTest {
         controller.runAfter(1_000);
 
         assertThat(storedRecoveryPointMs()).isEqualTo(BackupPoint.NEVER);
-        assertThat(BackupViews.ofStore(store, nowMs).problems())
-                .singleElement()
-                .asString()
-                .contains("1 partition has never");
+        assertThat(storedStatus().problems()).first().asString().contains("1 partition has never");
     }
 
     @Test
@@ -235,7 +240,7 @@ class BackupTaskTest {
         controller.leaderless.add(1);
         List<NodeProgress.Copy> copies = List.of(new NodeProgress.Copy(ORDERS, 1, 10, START_MS + 900));
         controller.others.add(
-                new NodeProgress(2, true, "", controller.image.appliedIndex() + 1, START_MS + 900, copies));
+                new NodeProgress(2, true, "", controller.image.appliedIndex() + 1, START_MS + 900, copies, List.of()));
 
         controller.runAfter(1_000);
 
@@ -243,9 +248,51 @@ class BackupTaskTest {
     }
 
     @Test
+    void aRequestedBackupWaitsForARepairWhichIsReportedUntilAPointHasIt() {
+        Controller controller = running();
+        issues = List.of(new ObjectIssue(ObjectIssue.Kind.REPAIRING, 1, "key"));
+        controller.task.awaitObjects();
+        controller.task.hurry(false);
+        controller.runAfter(100);
+        assertThat(controller.task.status().running()).isTrue();
+
+        issues = List.of();
+        store.fail(StoreFailure.Kind.TIMEOUT);
+        controller.runAfter(100);
+        assertThat(controller.task.status().problems()).anyMatch(problem -> problem.contains("missing or damaged"));
+
+        store.heal();
+        controller.runAfter(100);
+        assertThat(controller.task.status().running()).isFalse();
+        assertThat(controller.task.status().problems()).isEmpty();
+    }
+
+    @Test
+    void anIdleClusterReplacesADamagedPoint() {
+        Controller controller = running();
+        BackupPoints stored = new BackupPoints(store);
+        store.objects().put(stored.list().getLast().key(), new byte[40]);
+
+        controller.runAfter(1_000);
+
+        assertThat(stored.list()).singleElement().satisfies(id -> stored.read(id, null));
+    }
+
+    @Test
+    void theStoreShowsThatABackupIsStaleByTheIntervalOfItsCluster() {
+        running();
+        nowMs += INTERVAL_MS + 1;
+        assertThat(storedStatus().problems()).anyMatch(problem -> problem.contains("stale"));
+
+        new Heartbeat(1, 0, 2 * INTERVAL_MS, 0, 0).write(store).join();
+
+        assertThat(storedStatus().problems()).noneMatch(problem -> problem.contains("stale"));
+    }
+
+    @Test
     void aClockThatIsAheadHidesNoLag() {
         NodeProgress ahead =
-                new NodeProgress(2, true, "", 0, 9_000, List.of(new NodeProgress.Copy(ORDERS, 0, 0, 8_500)));
+                new NodeProgress(2, true, "", 0, 9_000, List.of(new NodeProgress.Copy(ORDERS, 0, 0, 8_500)), List.of());
 
         assertThat(ahead.receivedAt(1_000).partitions().getFirst().completeMs()).isEqualTo(500);
     }
@@ -427,8 +474,8 @@ class BackupTaskTest {
     @Test
     void missingSecretsAndNodesWithOtherSettingsAreReported() {
         Controller controller = new Controller("a", SampleImages.secured());
-        controller.others.add(new NodeProgress(2, false, "", 0, nowMs, List.of()));
-        controller.others.add(new NodeProgress(3, true, "other", 0, nowMs, List.of()));
+        controller.others.add(new NodeProgress(2, false, "", 0, nowMs, List.of(), List.of()));
+        controller.others.add(new NodeProgress(3, true, "other", 0, nowMs, List.of(), List.of()));
 
         controller.runAfter(0);
 
