@@ -269,7 +269,10 @@ final class SegmentRecovery {
                     scanner,
                     new SegmentScan.Start(from, expectedOffset, lastEpoch),
                     new SegmentScan.Rules(
-                            gapsAllowed, mayBeUnsynced ? durableOffset : Long.MAX_VALUE, limitOffset, limitEpoch()));
+                            gapsAllowed && !isCut(segment, size),
+                            mayBeUnsynced ? durableOffset : Long.MAX_VALUE,
+                            limitOffset,
+                            limitEpoch()));
             scan.run((buffer, at, position) -> {
                 segment.onAppended(buffer, at, position, settings.segment().indexIntervalBytes());
                 if (BatchHeader.maxTimestamp(buffer, at) < 0) segment.onUntimed(modifiedMs);
@@ -281,6 +284,14 @@ final class SegmentRecovery {
         } finally {
             segment.file().release();
         }
+    }
+
+    /// In a file that has lost its end, nothing confirms the base offset of the last batch.
+    private boolean isCut(Segment segment, int size) {
+        return checkpoint
+                .flatMap(before -> metadataOf(before, segment.baseOffset()))
+                .filter(metadata -> size < metadata.sizeBytes())
+                .isPresent();
     }
 
     private int limitEpoch() throws IOException {

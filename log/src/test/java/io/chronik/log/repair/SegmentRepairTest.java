@@ -30,6 +30,7 @@ import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -509,6 +510,20 @@ class SegmentRepairTest {
         try (SegmentRepair repair = own.prepare()) {
             assertThat(repair.readAgain(0, 2).isEmpty()).isTrue();
         }
+    }
+
+    @Test
+    void aFlippedOffsetAtTheEndOfACutFileIsNotTakenForCompaction() throws IOException {
+        Replica own = new Replica(TestSettings.compacted(1 << 20)).filled();
+        own.checkpoint();
+        byte[] file = own.disk.content(own.logs.segment(0));
+        file[7] ^= 2;
+        own.disk.replace(
+                own.logs.segment(0), Arrays.copyOf(file, (int) BatchHeader.sizeBytes(ByteBuffer.wrap(file), 0) + 10));
+
+        own.restart();
+
+        assertThat(own.log.view().damagedFromOffset()).isZero();
     }
 
     @Test

@@ -29,6 +29,10 @@ class AimedMutantsTest {
                         REPAIR,
                         "aSecondReadDoesNotBelieveAFlippedFirstEpoch"),
                 aimed(
+                        mutant("a gap ends a cut file", "SegmentRecovery", " && !isCut(segment, size)", ""),
+                        REPAIR,
+                        "aFlippedOffsetAtTheEndOfACutFileIsNotTakenForCompaction"),
+                aimed(
                         mutant("unseen batches expire", "SegmentedLog", "belowUnseen(removable)", "removable"),
                         REPAIR,
                         "retentionWaitsForTheRepairOfBatchesWhoseAgeIsUnknown"),
