@@ -37,6 +37,12 @@ public record SchemaVersion(
         return fields;
     }
 
+    public boolean refersTo(SchemaVersion other) {
+        return definition.references().stream()
+                .anyMatch(reference -> reference.version() == other.version
+                        && Subjects.resolve(reference.subject(), subject).equals(other.subject));
+    }
+
     /// For messages: `orders-value version 2`.
     public String label() {
         return subject + " version " + version;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         description = {
             "Copy everything that is committed now, and wait until the backup has it.",
             "Also checks the stored objects. Exits with 1 if one is missing or damaged, and cannot be uploaded again.",
-            "A partition with an open transaction is copied when that ends."
+            "The point is kept for chronik.backup.retention.ms."
         },
         footer = {"", "Examples:", "  chronik backup now", "  chronik backup now --max-wait 600"})
 final class BackupNow implements Callable<Integer> {

@@ -2,6 +2,7 @@ package io.chronik.tiers.restore.plan;
 
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.PartitionKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.internals.Topic;
@@ -21,10 +22,7 @@ final class PointNotes {
                                     ? ""
                                     : " This point is not a consistent cut, so a transaction that wrote after the recovery point may be restored in part."));
         }
-        if (point.details().isCut()
-                && point.completeMs().values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(timeMs -> timeMs > source.recoveryPointMs())) {
+        if (point.details().isCut() && hasLaterRecords(point, source.recoveryPointMs())) {
             notes.add(
                     "The partitions have different recovery points, so later ones may have results of records that earlier ones lack.");
         }
@@ -38,5 +36,12 @@ final class PointNotes {
                     + InheritedSettings.text(inherited.ofGroups()) + ".");
         }
         return notes;
+    }
+
+    private static boolean hasLaterRecords(BackupPoint point, long timeMs) {
+        return point.image().topicsById().values().stream()
+                .flatMap(topic -> PartitionKey.of(topic).stream())
+                .anyMatch(key -> point.completeMs(key.topicId(), key.index()) > timeMs
+                        && !key.logIn(point.image()).isEmpty());
     }
 }

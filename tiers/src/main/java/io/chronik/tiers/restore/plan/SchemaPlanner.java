@@ -135,16 +135,10 @@ public final class SchemaPlanner {
     private List<SchemaVersion> withReferences(List<SchemaVersion> versions) {
         List<SchemaVersion> all = new ArrayList<>(versions);
         for (int i = 0; i < all.size(); i++) {
-            for (var reference : all.get(i).definition().references()) {
-                String subject =
-                        Subjects.resolve(reference.subject(), all.get(i).subject());
-                backup.stream()
-                        .filter(version -> version.subject().equals(subject)
-                                && version.version() == reference.version()
-                                && !all.contains(version))
-                        .findFirst()
-                        .ifPresent(all::add);
-            }
+            SchemaVersion referrer = all.get(i);
+            all.addAll(backup.stream()
+                    .filter(version -> referrer.refersTo(version) && !all.contains(version))
+                    .toList());
         }
         return all;
     }
