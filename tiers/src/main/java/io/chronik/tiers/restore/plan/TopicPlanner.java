@@ -87,7 +87,8 @@ public final class TopicPlanner {
             Cut cut = target.cuts().get(index);
             // Loading renumbers producers. An abort marker with a stranger's id could fence a local producer.
             boolean mayFence = target.hasOtherProducers() && !copy.open().isEmpty();
-            RemoteLog log = restored(copy, cut, loads || mayFence || copy.compacted() || cut != null);
+            boolean mayEndInSegment = cut != null || copy.mode() == RemoteLog.Mode.LOADING;
+            RemoteLog log = restored(copy, cut, loads || mayFence || copy.compacted() || mayEndInSegment);
             int lastEpoch = Math.max(topic.partitions().get(index).leaderEpoch(), copy.lastEpoch());
             starts.add(new TopicPlan.Start(log, lastEpoch + RecoveryPlanner.EPOCH_SKIP));
             long completeMs = source.completeMs(topic.id(), index);

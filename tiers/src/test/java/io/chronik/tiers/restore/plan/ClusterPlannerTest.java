@@ -263,6 +263,17 @@ class ClusterPlannerTest {
                 .isEmpty();
     }
 
+    @Test
+    void aPartitionThatWasBeingDownloadedIsDownloadedAgain() {
+        ClusterImage backup =
+                SampleImages.copied(SampleImages.plain(), 0, 10, RemoteLog.Mode.LOADING, new ObjectAddress("", "m"));
+
+        TopicPlan plan =
+                new ClusterPlanner(source(backup, ""), 10).preview(Map.of()).getFirst();
+
+        assertThat(plan.partitions()).extracting(TopicPlan.Start::isLoading).containsExactly(true, false);
+    }
+
     private static ClusterImage cluster(int size) {
         ClusterImage image =
                 ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
