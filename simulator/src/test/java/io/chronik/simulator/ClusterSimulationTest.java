@@ -1,6 +1,7 @@
 package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.chronik.simulator.machine.BadMachine;
 import java.util.ArrayList;
@@ -14,6 +15,11 @@ import org.junit.jupiter.api.Test;
 class ClusterSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 3_000);
     private static final int MAX_REPORTED = 10;
+
+    @Test
+    void damageInRecordsThatTheOtherReplicasHaveDeletedHealsByItself() {
+        assertThatNoException().isThrownBy(() -> Simulation.run(1_001_369));
+    }
 
     @Test
     void keepsItsPromisesUnderEverySeed() throws InterruptedException {

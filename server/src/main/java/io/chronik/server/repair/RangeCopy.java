@@ -1,6 +1,7 @@
 package io.chronik.server.repair;
 
 import io.chronik.log.batch.FetchedBatches;
+import io.chronik.log.checkpoint.LogStart;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -9,18 +10,23 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// A replica's response to a [RangeRequest].
 ///
-///     startOffset int64 | highWatermark int64 | intactOffset int64 | proofEpoch int32 | batches
+///     start int64 | confirmedStart int64 | highWatermark int64 | intactOffset int64 | proofEpoch int32 | batches
 ///
 /// @param intactOffset the first offset, from the requested one on, that the replica may have; [#NOWHERE] if its
 ///     log ends before
 /// @param proofEpoch -1 if it is not certain
-record RangeCopy(long startOffset, long highWatermark, long intactOffset, int proofEpoch, ByteBuffer batches) {
+record RangeCopy(LogStart start, long highWatermark, long intactOffset, int proofEpoch, ByteBuffer batches) {
     static final long NOWHERE = Long.MAX_VALUE;
-    private static final int HEADER_BYTES = 28;
+    private static final int HEADER_BYTES = 36;
+
+    long startOffset() {
+        return start.offset();
+    }
 
     DescribeClusterResponseData encode() {
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + batches.remaining());
-        out.putLong(startOffset)
+        out.putLong(start.offset())
+                .putLong(start.confirmedOffset())
                 .putLong(highWatermark)
                 .putLong(intactOffset)
                 .putInt(proofEpoch)
@@ -37,13 +43,14 @@ record RangeCopy(long startOffset, long highWatermark, long intactOffset, int pr
     }
 
     private static RangeCopy decode(ByteBuffer in) {
-        RangeCopy copy = new RangeCopy(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.slice());
+        RangeCopy copy = new RangeCopy(
+                new LogStart(in.getLong(), in.getLong()), in.getLong(), in.getLong(), in.getInt(), in.slice());
         Optional<String> problem = FetchedBatches.findProblem(copy.batches, 0, -1);
         if (problem.isPresent()) throw Errors.CORRUPT_MESSAGE.exception(problem.get());
         return copy;
     }
 
     RangeCopy committedTo(long offset) {
-        return new RangeCopy(startOffset, Math.max(highWatermark, offset), intactOffset, proofEpoch, batches);
+        return new RangeCopy(start, Math.max(highWatermark, offset), intactOffset, proofEpoch, batches);
     }
 }

@@ -69,7 +69,7 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
                 ? Patch.read(log, intact, range.toOffset(), MAX_BYTES).batches()
                 : ByteBuffer.allocate(0);
         return new RangeCopy(
-                log.startOffset(),
+                view.localStart(),
                 view.highWatermark(),
                 intact,
                 Sameness.certainEpochAt(log, range.proofOffset()),

@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
@@ -44,7 +45,7 @@ final class RangeSearch {
         UNCOMMITTED,
         /// A replica in the ISR runs a release that can only be copied as a whole.
         OLD_RELEASE,
-        /// The metadata starts the log later, or it starts here and later on all other replicas.
+        /// The metadata starts the log later, or it starts later on all other replicas.
         DELETED
     }
 
@@ -60,6 +61,7 @@ final class RangeSearch {
     private int downloads;
     private long nextOffset;
     private long lowestStartOffset = Long.MAX_VALUE;
+    private long confirmedStartOffset;
     private Reason reason = Reason.NO_COPY;
 
     /// The nodes in `silent` are not asked, and those that do not respond are added.
@@ -123,6 +125,8 @@ final class RangeSearch {
     private Optional<Patch> onResponse(int node, Optional<RangeCopy> response) {
         lowestStartOffset =
                 Math.min(lowestStartOffset, response.map(RangeCopy::startOffset).orElse(0L));
+        response.ifPresent(copy -> confirmedStartOffset =
+                Math.max(confirmedStartOffset, copy.start().confirmedOffset()));
         if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
         RangeCopy copy = hasAllCommitted(node) ? response.get().committedTo(view.highWatermark()) : response.get();
         Patch patch = Patch.of(fromOffset, toOffset, sameness.proven(copy));
@@ -162,10 +166,10 @@ final class RangeSearch {
                 && view.remote().isServed()
                 && fromOffset < view.remote().endOffset();
 
-        if (!isNeeded
-                && state.replicas().size() > 1
-                && fromOffset == view.log().startOffset()
-                && deletedOffset > fromOffset) {
+        // Intact records before the damage go too, so their deletion must be one that this replica has missed.
+        boolean mayStartLater =
+                fromOffset == view.log().startOffset() || (!view.tiered() && deletedOffset <= confirmedStartOffset);
+        if (!isNeeded && state.replicas().size() > 1 && mayStartLater && deletedOffset > fromOffset) {
             return CompletableFuture.completedFuture(new Missing(deletedOffset, Reason.DELETED));
         }
         return download(true);
@@ -187,7 +191,7 @@ final class RangeSearch {
             Patch patch = Patch.read(stored, fromOffset, end, RangeHandler.MAX_BYTES);
             // A log that was loaded from a backup has other batches than that, so only leader epochs prove a backup.
             RangeCopy copy = new RangeCopy(
-                    remote.startOffset(),
+                    LogStart.confirmed(remote.startOffset()),
                     remote.mode().isServed() ? remote.endOffset() : 0,
                     fromOffset,
                     -1,

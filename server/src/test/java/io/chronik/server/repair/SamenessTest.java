@@ -7,6 +7,7 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,8 @@ class SamenessTest {
         if (unseen) log = logs.open(LogSettings.defaults());
         ByteBuffer batch = Batches.of(1, "v").buffer();
         BatchHeader.assign(batch, 1, epoch);
-        RangeCopy copy = RangeCopy.decode(new RangeCopy(0, peerCommitted, 1, proofEpoch, batch).encode())
+        RangeCopy copy = RangeCopy.decode(
+                        new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, batch).encode())
                 .orElseThrow();
 
         // When
