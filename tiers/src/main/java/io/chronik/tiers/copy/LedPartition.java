@@ -418,7 +418,7 @@ final class LedPartition {
         Situation planned = transfer.planned;
         replacesCopy = transfer.step instanceof Step.Copy(Step.Extent extent, long _) && extent != Step.Extent.APPEND;
         if (transfer.step instanceof Step.Upkeep) return startUpkeep(transfer);
-        upkeep.onOtherTransfer();
+        upkeep.onOtherTransfer(replacesCopy);
         if (transfer.step instanceof Step.Copy copy) {
             OptionalLong generation = ports.access().generation();
             if (generation.isEmpty()) {

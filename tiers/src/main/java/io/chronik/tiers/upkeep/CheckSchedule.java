@@ -43,7 +43,10 @@ public final class CheckSchedule {
     }
 
     private static Stream<CopyUpkeep> next(Stream<CopyUpkeep> copies) {
-        return copies.filter(CopyUpkeep::hasObjects).sorted(Comparator.comparingLong(CopyUpkeep::requestedMs));
+        return copies.filter(CopyUpkeep::hasObjects)
+                .sorted(Comparator.comparing(CopyUpkeep::isRepairing)
+                        .reversed()
+                        .thenComparingLong(CopyUpkeep::requestedMs));
     }
 
     private static void request(List<CopyUpkeep> copies, UpkeepSettings settings, boolean isAwaited) {

@@ -71,6 +71,10 @@ public final class CopyUpkeep {
         return requestedMs;
     }
 
+    boolean isRepairing() {
+        return issue.filter(known -> known.kind() == ObjectIssue.Kind.REPAIRING).isPresent();
+    }
+
     boolean isAwaited() {
         return awaited > answered;
     }
@@ -107,9 +111,9 @@ public final class CopyUpkeep {
     }
 
     /// An upload or the load of a manifest begins. If a new copy fails, the next check asks for another.
-    public void onOtherTransfer() {
+    public void onOtherTransfer(boolean replacesCopy) {
         hadTurn = false;
-        isRecopyDue = false;
+        if (replacesCopy) isRecopyDue = false;
     }
 
     /// When [#start] should be called, or `Long.MAX_VALUE`. It takes turns with the partition's other transfers.
