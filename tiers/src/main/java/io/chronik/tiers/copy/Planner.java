@@ -166,6 +166,8 @@ final class Planner {
         long wantedOffset = policy.deletable(segments) >= remoteCount
                 ? local.startOffset()
                 : Math.min(reach.endOffset(), local.startOffset());
+        // The holds have already let local retention go that far. Waiting would have the hole uploaded as a gap.
+        if (hasHole()) return wantedOffset;
         long clearedOffset = now.expiry()
                 .applyAsLong(new Deletion(
                         Deleter.STORE_RETENTION,

@@ -159,6 +159,22 @@ class HeldRecordsTest extends CopyingNode implements HoldSource {
         assertThat(clearAll()).isZero();
     }
 
+    @Test
+    void theStartFollowsWhatHasExpiredBeforeItsUploadWithoutAskingAgain() {
+        holds.register(this);
+        mayWrite = false;
+        log = log.withRetention(new RetentionSettings(true, 1, -1));
+        startTiered();
+        write(PER_SEGMENT);
+        tick();
+        needs = new CompletableFuture<>();
+
+        applyLocalRetention();
+        tick();
+
+        assertThat(remote().startOffset()).isEqualTo(PER_SEGMENT);
+    }
+
     private long clearAll() {
         return holds.clear(partition(), Deletion.of(Deleter.LOCAL_RETENTION, 0, local().endOffset()))
                 .resultNow();
