@@ -41,7 +41,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short TIERS = 7;
 
     /// Eligible leader replicas, and elections that compare logs. An older leader would commit records that those
-    /// replicas lack.
+    /// replicas lack. Also cuts and merged objects in backups, more notations of due times, and what links
+    /// remember.
     public static final short FAULT_TOLERANCE = 8;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -110,7 +111,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case OPERATIONS -> "cluster links, the trash for deleted topics, and automatic balancing";
                     case QUEUES -> "share groups, streams groups and client metrics subscriptions";
                     case TIERS -> "tiered storage and backup to an object store";
-                    case FAULT_TOLERANCE -> "eligible leader replicas, and elections that compare logs";
+                    case FAULT_TOLERANCE ->
+                        "eligible leader replicas, consistent backup points, and encrypted link credentials";
                     default -> null;
                 });
     }

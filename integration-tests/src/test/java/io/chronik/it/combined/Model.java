@@ -46,8 +46,21 @@ final class Model {
                 case LEDGER -> Map.of("segment.ms", "2000");
                 case TIERED -> Map.of("remote.storage.enable", "true", "local.retention.ms", "500");
                 case COMPACTED ->
-                    Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0.01");
-                case EXPIRING -> Map.of("retention.ms", Long.toString(SHORT_RETENTION_MS), "segment.ms", "500");
+                    Map.of(
+                            "cleanup.policy",
+                            "compact,delete",
+                            "segment.ms",
+                            "500",
+                            "min.cleanable.dirty.ratio",
+                            "0.01");
+                case EXPIRING ->
+                    Map.of(
+                            "cleanup.policy",
+                            "compact,delete",
+                            "retention.ms",
+                            Long.toString(SHORT_RETENTION_MS),
+                            "segment.ms",
+                            "500");
             };
         }
     }
@@ -133,7 +146,8 @@ final class Model {
     private static Map<Long, Entry> required(Topic topic, NavigableMap<Long, Entry> log, long nowMs) {
         NavigableMap<Long, Entry> kept = new TreeMap<>(log);
         Set<String> keys = new HashSet<>();
-        if (topic == Topic.COMPACTED) kept.reversed().values().removeIf(entry -> !keys.add(entry.key));
+        if (topic == Topic.COMPACTED || topic == Topic.EXPIRING)
+            kept.reversed().values().removeIf(entry -> !keys.add(entry.key));
         if (topic == Topic.EXPIRING) kept.values().removeIf(entry -> entry.timestampMs < nowMs - SHORT_RETENTION_MS);
         return kept;
     }

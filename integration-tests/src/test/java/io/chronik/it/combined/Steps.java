@@ -76,7 +76,7 @@ final class Steps {
         switch (step) {
             case QUEUE -> jobs.work();
             case REDRIVE -> jobs.redrive();
-            case DELETE_RECORDS -> deleteRecordsAndRestore(any(Topic.LEDGER, Topic.TIERED));
+            case DELETE_RECORDS -> deleteRecordsAndRestore(any(Topic.LEDGER, Topic.TIERED, Topic.COMPACTED));
             case UNDELETE -> inTransaction(() -> undelete(any(Topic.values()).id(), Jobs.NAME));
             case RECREATE -> recreate(any(Topic.TIERED, Topic.COMPACTED));
             case REASSIGN ->
@@ -229,15 +229,16 @@ final class Steps {
         try (NodeProcess standby = site.singleNode().start();
                 Admin admin = Clients.admin(standby)) {
             String there = " -b " + standby.bootstrap();
-            Site.offline("link create old --topics ledger,tiered,compacted --source "
+            Site.offline("link create old --topics ledger,tiered,compacted,jobs --source "
                     + site.cluster().bootstrap() + there);
             inTransaction(site.cluster().node(1 + random.nextInt(3))::kill);
             site.start();
             assertThat(Site.offline("link promote old --wait 90s" + there)
                             .lines()
                             .skip(1))
-                    .hasSize(3)
-                    .allMatch(line -> line.endsWith("nothing was lost"));
+                    .hasSize(4)
+                    .allMatch(line -> line.endsWith(
+                            line.startsWith(Jobs.NAME) ? "progress is not copied: jobs" : "nothing was lost"));
             Model mirrored = model.copy();
             mirrored.forget(Topic.EXPIRING);
             Clients.get(admin.createTopics(List.of(new NewTopic(Topic.EXPIRING.id(), Model.PARTITIONS, (short) 1)))
