@@ -138,6 +138,11 @@ final class RedriveQueue implements Redriven {
     }
 
     @Override
+    public boolean isStalled() {
+        return hasUnknownKeys() && window.isPostponed(lane.nowMs());
+    }
+
+    @Override
     public boolean isActive() {
         return window.size() > 0 || !isKnown;
     }

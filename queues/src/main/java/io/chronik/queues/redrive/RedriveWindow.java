@@ -82,6 +82,13 @@ final class RedriveWindow {
                 && records.values().stream().anyMatch(record -> record.phase == Phase.WAITING && !record.wasRead);
     }
 
+    /// Whether nothing moves until a record is due or readable.
+    boolean isPostponed(long nowMs) {
+        return records.values().stream().anyMatch(record -> record.deliveryCount == 0 && record.untilMs > nowMs)
+                && isAtRest()
+                && deliverable(nowMs).isEmpty();
+    }
+
     boolean isAtRest() {
         return records.values().stream().allMatch(record -> record.phase == Phase.WAITING && record.isDurable());
     }

@@ -39,6 +39,9 @@ public interface Redriven {
     /// then, or one could overtake a redriven record of its key.
     boolean hasUnknownKeys();
 
+    /// Whether [#hasUnknownKeys] will last, because all records that the leader has room for are postponed.
+    boolean isStalled();
+
     /// False if no record is being redriven. [#acknowledge] can be skipped then.
     boolean isActive();
 

@@ -18,7 +18,7 @@ sealed interface KeepRule {
     /// Holds a delayed job that its group has not finished, also if the group has not read it yet.
     ///
     /// @param header of the due time; empty if the group has no delays now
-    record Delayed(StoredJobs jobs, String header) implements KeepRule {
+    record Delayed(StoredJobs jobs, String header, long nowMs) implements KeepRule {
         @Override
         public long fromOffset() {
             return header.isEmpty() && jobs.state().extension().schedules().isEmpty()
@@ -29,7 +29,7 @@ sealed interface KeepRule {
         @Override
         public Optional<Hold> holdOf(Record record) {
             long dueMs = jobs.dueMs(record, header);
-            return dueMs >= 0 && dueMs > record.timestamp()
+            return dueMs >= 0 && dueMs >= Math.min(record.timestamp(), nowMs)
                     ? Optional.of(Hold.from(HoldKind.DELAYED_JOBS, jobs.group(), record.offset())
                             .until(dueMs + StoredJobs.GRACE_MS))
                     : Optional.empty();

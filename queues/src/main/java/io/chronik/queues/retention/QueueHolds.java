@@ -179,13 +179,13 @@ public final class QueueHolds implements HoldSource {
                 });
     }
 
-    private static KeepRule.Delayed ruleOf(QueueUses.Group group, StateStore.Peek peek) {
+    private KeepRule.Delayed ruleOf(QueueUses.Group group, StateStore.Peek peek) {
         StoredState state = switch (peek) {
             case StateStore.Peek.Found(StoredState found) -> found;
             case StateStore.Peek.StartOnly(long startOffset) -> StoredState.startingAt(startOffset);
             case StateStore.Peek.Absent _ -> StoredState.startingAt(Long.MAX_VALUE);
         };
-        return new KeepRule.Delayed(new StoredJobs(group.id(), state), group.dueHeader());
+        return new KeepRule.Delayed(new StoredJobs(group.id(), state), group.dueHeader(), ports.clock.retentionNowMs());
     }
 
     private CompletableFuture<List<Hold>> ofGroup(Search search, QueueUses.Group group, StateStore.Peek peek) {

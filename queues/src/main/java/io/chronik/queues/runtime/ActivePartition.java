@@ -24,6 +24,11 @@ final class ActivePartition {
     /// Deadlines are in wall-clock time, which can jump. So no timer is longer than this.
     private static final long MAX_TIMER_MS = 5_000;
 
+    private static final Obstacle POSTPONED_REDRIVE = new Obstacle(
+            Obstacle.Kind.REDRIVE,
+            "too many redriven records are not due, or in the trash, and the others must not overtake them;"
+                    + " restore the dead-letter topic, delete its records, or switch order per key off");
+
     interface Owner {
         /// Something has happened that may allow a delivery. Called from an event of the share partition's own.
         void onChange();
@@ -222,7 +227,8 @@ final class ActivePartition {
                 .or(() -> feed.failure().map(reason -> new Obstacle(Obstacle.Kind.LOG_READS, reason)))
                 .or(() -> Optional.ofNullable(outbox)
                         .flatMap(Outbox::stall)
-                        .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)));
+                        .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)))
+                .or(() -> Optional.of(POSTPONED_REDRIVE).filter(_ -> redriven.isStalled()));
         return new PartitionStatus(
                 leadership.groupId(),
                 leadership.replica().id(),

@@ -23,6 +23,7 @@ public record PartitionStatus(
         public enum Kind {
             STATE_WRITES,
             LOG_READS,
+            REDRIVE,
             DEAD_LETTERS
         }
     }

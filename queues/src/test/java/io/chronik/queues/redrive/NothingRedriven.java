@@ -39,6 +39,11 @@ public final class NothingRedriven implements Redriven {
     }
 
     @Override
+    public boolean isStalled() {
+        return false;
+    }
+
+    @Override
     public boolean isActive() {
         return false;
     }

@@ -89,6 +89,26 @@ class RedriveTest {
     }
 
     @Test
+    void aWindowFullOfRecordsThatAreNotDueIsAStall() {
+        Header[] due = {new RecordHeader("due", "900000000".getBytes(StandardCharsets.UTF_8))};
+        SimpleRecord job = new SimpleRecord(1, new byte[1], new byte[1], due);
+        fixture.topics.append(JOBS, Compression.NONE, job, job);
+        fixture.fail(GROUP, 0, 1);
+        var delay = QueueSettings.Delay.of("due", 10, true, true);
+        RedriveQueue queue = fixture.lead(
+                GROUP,
+                0,
+                new QueueSettings(
+                        1_000, 3, 1, PLAIN.window(), true, true, PLAIN.backoff(), delay, true, PLAIN.limits()));
+
+        redrive();
+
+        assertThat(queue.isStalled()).isFalse();
+        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
+        assertThat(queue.isStalled()).isTrue();
+    }
+
+    @Test
     void aRedrivenRecordWaitsForItsDueTime() {
         Header[] due = {
             new RecordHeader(

@@ -59,8 +59,8 @@ class KeepRuleTest {
         "30, due, 99999999999999999, false"
     })
     void aDelayedJobIsHeldUntilItsGroupHasFinishedIt(long offset, String header, String due, boolean isHeld) {
-        var hold =
-                new KeepRule.Delayed(JOBS, "due").holdOf(record(offset, new RecordHeader(header, due.getBytes(UTF_8))));
+        var hold = new KeepRule.Delayed(JOBS, "due", 2_000)
+                .holdOf(record(offset, new RecordHeader(header, due.getBytes(UTF_8))));
 
         assertThat(hold.map(Hold::untilMs))
                 .isEqualTo(Optional.of(5_001 + GRACE_MS).filter(_ -> isHeld));
@@ -73,6 +73,15 @@ class KeepRuleTest {
                         .holdOf(letter(failedMs))
                         .isPresent())
                 .isEqualTo(isHeld);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 2000, true", "900, 800, true", "900, 2000, false"})
+    void aJobIsHeldAlsoIfItsTimestampIsItsDueTimeOrLater(String due, long nowMs, boolean isHeld) {
+        var hold = new KeepRule.Delayed(JOBS, "due", nowMs)
+                .holdOf(record(30, new RecordHeader("due", due.getBytes(UTF_8))));
+
+        assertThat(hold.isPresent()).isEqualTo(isHeld);
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class HoldReport {
 
     private record Key(Partition partition, Deleter deleter) {}
 
-    private record Seen(Stop stop, long atMs) {}
+    private record Seen(Stop stop, Map<Hold, Long> firstSeenMs, long atMs) {}
 
     private record Yield(long count, String finding, long atMs) {}
 
@@ -54,6 +54,14 @@ public final class HoldReport {
     synchronized long stalledSinceMs(Partition partition, Deleter deleter, Stall stall, long nowMs) {
         Seen last = stops.get(new Key(partition, deleter));
         return last != null && last.stop.stall.equals(stall) ? last.stop.sinceMs : nowMs;
+    }
+
+    /// Since when each of `holds` has been the same. A young hold does not inherit the wait of a lower one.
+    synchronized Map<Hold, Long> firstSeenMs(Partition partition, Deleter deleter, List<Hold> holds, long nowMs) {
+        Seen last = stops.get(new Key(partition, deleter));
+        Map<Hold, Long> times = new HashMap<>();
+        for (Hold hold : holds) times.put(hold, last == null ? nowMs : last.firstSeenMs.getOrDefault(hold, nowMs));
+        return times;
     }
 
     /// The held bytes that count against a replica which holds `ownBytes` on the disk: those of all replicas,
@@ -74,8 +82,8 @@ public final class HoldReport {
         if (!stops.isEmpty()) stops.remove(new Key(partition, deleter));
     }
 
-    synchronized void onDecided(Stop stop, long nowMs) {
-        Seen before = stops.put(new Key(stop.partition, stop.wanted.deleter()), new Seen(stop, nowMs));
+    synchronized void onDecided(Stop stop, Map<Hold, Long> firstSeenMs, long nowMs) {
+        Seen before = stops.put(new Key(stop.partition, stop.wanted.deleter()), new Seen(stop, firstSeenMs, nowMs));
         for (Hold hold : stop.clearance.yielded()) {
             if (before == null || !before.stop.clearance.yielded().contains(hold))
                 onYielded(stop.partition.id().topicPartition().toString(), stop.wanted.deleter(), hold, nowMs);

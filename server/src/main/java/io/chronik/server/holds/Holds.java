@@ -13,6 +13,7 @@ import io.chronik.replication.holds.HoldPolicy;
 import io.chronik.replication.holds.Pressure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -134,8 +135,10 @@ public final class Holds {
                         .map(Hold::kind)
                         .collect(Collectors.toSet()));
         long sinceMs = report.stalledSinceMs(partition, wanted.deleter(), stall, nowMs);
-        List<Hold> bounded =
-                holds.stream().map(hold -> hold.stalledSince(sinceMs)).toList();
+        Map<Hold, Long> seenMs = report.firstSeenMs(partition, wanted.deleter(), holds, nowMs);
+        List<Hold> bounded = holds.stream()
+                .map(hold -> hold.stalledSince(Math.max(sinceMs, seenMs.getOrDefault(hold, nowMs))))
+                .toList();
         PartitionView view = partition.view();
         LogStore.Usage usage = disk.get();
         long weighedBytes = report.weighedBytes(partition, HeldBytes.local(view, firstOffset, wanted.endOffset()));
@@ -148,6 +151,7 @@ public final class Holds {
                 : HeldBytes.local(view, clearance.endOffset(), wanted.endOffset());
         report.onDecided(
                 new HoldReport.Stop(partition, view.leaderEpoch(), wanted, clearance, sizeBytes, stall, sinceMs),
+                seenMs,
                 nowMs);
         return clearance.endOffset();
     }

@@ -175,6 +175,22 @@ class HeldRecordsTest extends CopyingNode implements HoldSource {
         assertThat(remote().startOffset()).isEqualTo(PER_SEGMENT);
     }
 
+    @Test
+    void aYoungHoldDoesNotYieldWithAnOldOne() {
+        holds.register(this);
+        start(1);
+        write(PER_SEGMENT);
+        copier().close();
+        Hold old = Hold.from(HoldKind.HELD_BACK_JOBS, "gone", 0);
+        needs = CompletableFuture.completedFuture(List.of(old));
+        assertThat(clearAll()).isZero();
+        time.advance(2 * DAY_MS);
+
+        needs = CompletableFuture.completedFuture(List.of(old, Hold.from(HoldKind.HELD_BACK_JOBS, "busy", 2)));
+
+        assertThat(clearAll()).isEqualTo(2);
+    }
+
     private long clearAll() {
         return holds.clear(partition(), Deletion.of(Deleter.LOCAL_RETENTION, 0, local().endOffset()))
                 .resultNow();

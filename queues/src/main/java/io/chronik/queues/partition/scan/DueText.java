@@ -18,9 +18,10 @@ final class DueText {
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d*)?(E\\+?\\d\\d?)?");
 
     /// Java appends the zone's name, and Go its abbreviation and a monotonic reading.
-    private static final Pattern TIME = Pattern.compile(
-            "(?<date>\\d{4}-\\d\\d-\\d\\d)[T ](?<time>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
-                    + " ?(?:Z|UTC|GMT|(?<offset>[+-]\\d\\d(?::?\\d\\d)?))(?:\\[[^\\]]+]| [A-Z0-9+-]{3,5}(?: M=\\S+)?)?");
+    private static final Pattern TIME =
+            Pattern.compile("(?<date>\\d{4}-\\d\\d-\\d\\d)[T ](?<time>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
+                    + " ?(?:Z|UTC|GMT|(?:(?:UTC|GMT) ?)?(?<offset>[+-]\\d\\d(?::?\\d\\d)?)"
+                    + "(?: [A-Z0-9+-]{3,5}(?: M=\\S+)?)?)(?:\\[[^\\]]+])?");
 
     private DueText() {}
 

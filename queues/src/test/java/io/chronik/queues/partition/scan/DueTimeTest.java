@@ -92,6 +92,9 @@ class DueTimeTest {
                 "2027-01-15T09:00+01:00[Europe/Paris]",
                 "1799999999999.25",
                 "1800000000000.0",
+                "2027-01-15 03:00:00 GMT -0500",
+                "2027-01-15 03:00:00 UTC-05",
+                "2027-01-15T08:00Z[UTC]",
                 "1.8E12",
                 "1.8e+12"
             })
@@ -102,7 +105,14 @@ class DueTimeTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"2027-01-15 08:00:00", "2027-01-15 08:00:00 CST", "2027-01-15 08:00+2500", "1,800", "1e999"})
+            strings = {
+                "2027-01-15 08:00:00",
+                "2027-01-15 08:00:00 CST",
+                "2027-01-15 08:00+2500",
+                "2027-01-15 03:00:00Z -0500",
+                "1,800",
+                "1e999"
+            })
     void aTimeThatNeedsAGuessIsMalformed(String text) {
         assertThat(DueTime.parse(UTF_8.encode(text), DueForms.COMMON)).isEqualTo(DueTime.MALFORMED);
     }
