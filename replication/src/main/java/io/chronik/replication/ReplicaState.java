@@ -115,7 +115,9 @@ final class ReplicaState {
     /// all that the leader serves, whatever its own settings say.
     long expirableEndOffset() {
         if (role instanceof Leading || assignment.replicas().size() == 1) return highWatermark;
-        long offset = Math.max(log.start().offset(), remote.isServed() ? remote.endOffset() : 0);
+        // The copy of an untiered topic is served only until the replicas have its records.
+        boolean staysServed = remote.isServed() && log.isTieringEnabled();
+        long offset = Math.max(log.start().offset(), staysServed ? remote.endOffset() : 0);
         if (role instanceof Following following) offset = Math.max(offset, following.leaderStartOffset());
         return Math.min(highWatermark, offset);
     }

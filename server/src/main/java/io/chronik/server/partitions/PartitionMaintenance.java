@@ -5,6 +5,7 @@ import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;
@@ -106,7 +107,13 @@ public final class PartitionMaintenance {
             return;
         }
         long freeOffset = Math.max(view.log().startOffset(), view.startOffset());
-        if (view.remote().isServed() && !needsLocalLog)
+        // A restored copy stops being served once the replicas have its records, so it does not stand in for them.
+        boolean isRestored = RemoteParts.logOf(view).mode() == RemoteLog.Mode.RESTORED;
+        if (isRestored && view.startOffset() < view.log().startOffset()) {
+            partition.deleteOldSegments(freeOffset); // The older records in the store expire first.
+            return;
+        }
+        if (view.remote().isServed() && !needsLocalLog && !isRestored)
             freeOffset = Math.max(freeOffset, view.remote().endOffset());
         RetentionReach reach = partition.retentionReach();
         if (reach.endOffset() <= freeOffset) holds.report().onUnheld(partition, Deleter.LOCAL_RETENTION);

@@ -11,8 +11,13 @@ import io.chronik.log.TestLogs;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.TestCluster;
+import io.chronik.server.holds.HoldSource;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.backup.verify.BackupVerifier;
 import io.chronik.tiers.collect.Pin;
@@ -20,9 +25,14 @@ import io.chronik.tiers.store.NodeStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,9 +58,13 @@ class RestoredNodesTest {
             backUp(production);
         }
 
+        Path aside = Files.move(directory.resolve("old/topics"), directory.resolve("aside"));
+
         // When
         try (TestCluster drill = new TestCluster(directory.resolve("drill"), 3, settings("new", url("old")))) {
             produce(drill, 1);
+            expireAndHoldAll(drill);
+            Files.move(aside, directory.resolve("old/topics"));
             int follower = replica(drill, 1).assignment().leader() % 3 + 1;
             eventually(
                     () -> assertThat(RemoteParts.logOf(replica(drill, follower)).mode())
@@ -70,11 +84,34 @@ class RestoredNodesTest {
         }
     }
 
+    /// As a queue does for jobs that are not due yet.
+    private static void expireAndHoldAll(TestCluster cluster) {
+        HoldSource jobs = new HoldSource() {
+            @Override
+            public String name() {
+                return "jobs";
+            }
+
+            @Override
+            public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+                return CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.DELAYED_JOBS, name(), 0)));
+            }
+        };
+        for (int id = 1; id <= 3; id++)
+            cluster.context(id).cluster().replicas().holds().register(jobs);
+        var expire = new AlterConfigOp(new ConfigEntry("retention.ms", "1"), AlterConfigOp.OpType.SET);
+        AdminResults.await(cluster.admin()
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "ledger"), List.of(expire)))
+                .all());
+    }
+
     private String[] settings(String store, String restoreUrl) {
         return new String[] {
             "chronik.storage.url=" + url(store),
             "chronik.restore.url=" + restoreUrl,
             "chronik.backup.enable=true",
+            "log.retention.check.interval.ms=20",
             "chronik.backup.interval.ms=2000",
             "chronik.backup.retention.ms=0",
             "chronik.storage.cleanup.interval.ms=2000",
