@@ -25,11 +25,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
@@ -43,6 +46,8 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         implements ExtensionService<RedriveRequest, RedriveResponse> {
     private static final int MAX_GROUP_CHARS = 1_000;
     private static final long WAKE_PATIENCE_MS = 3_000;
+    private static final long WAKE_PAUSE_MS = 1_000;
+    private static final int WAKE_ATTEMPTS = 5;
 
     @Override
     public Extension<RedriveRequest, RedriveResponse> extension() {
@@ -94,7 +99,12 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         RedriveResponse response = outcomesOf(await(ledger.send(asked)));
         if (request.dryRun()) return response;
         report.onReturned(returnedCount(response));
-        wake(candidates, image);
+        Supplier<CompletableFuture<?>> wake = () -> wake(candidates, metadata.image());
+        if (ordersKeys(request.group(), image))
+            awaitLeaders(wake, CompletableFuture.delayedExecutor(WAKE_PAUSE_MS, TimeUnit.MILLISECONDS));
+        else {
+            var _ = wake.get();
+        }
         return response;
     }
 
@@ -135,9 +145,28 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         return Collections.frequency(response.outcomes(), Outcome.RETURNED);
     }
 
-    /// Waits for the leaders, so that no record that is produced after the response overtakes the letters. One that
-    /// misses this finds them at its next poll.
-    private void wake(List<Candidate> candidates, ClusterImage image) {
+    private static boolean ordersKeys(String group, ClusterImage image) {
+        return Boolean.parseBoolean(image.configOf(new ConfigResource(ConfigResource.Type.GROUP, group))
+                .getOrDefault("chronik.share.key.order.enable", "")
+                .strip());
+    }
+
+    /// Repeats `wake` until it reaches all leaders, so that no record that is produced after a successful response
+    /// overtakes the letters.
+    static void awaitLeaders(Supplier<CompletableFuture<?>> wake, Executor afterPause) {
+        for (int attempt = 0; attempt < WAKE_ATTEMPTS; attempt++) {
+            boolean isTold = CompletableFuture.runAsync(() -> {}, attempt == 0 ? Runnable::run : afterPause)
+                    .thenCompose(_ -> wake.get().handle((_, failure) -> failure == null))
+                    .join();
+            if (isTold) return;
+        }
+        throw Errors.BROKER_NOT_AVAILABLE.exception(
+                "The dead letters are redriven, but a leader of their topic does not"
+                        + " know yet, so newer records may overtake them. See chronik health, and run the command again.");
+    }
+
+    /// A leader that misses this finds the letters at its next poll, and a new one before it delivers anything.
+    private CompletableFuture<?> wake(List<Candidate> candidates, ClusterImage image) {
         Map<Integer, List<QueueId>> byLeader = new TreeMap<>();
         for (QueueId queue :
                 candidates.stream().map(Candidate::queue).distinct().toList()) {
@@ -146,13 +175,11 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
                     .ifPresent(partition -> byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
                             .add(queue));
         }
-        CompletableFuture.allOf(byLeader.entrySet().stream()
+        return CompletableFuture.allOf(byLeader.entrySet().stream()
                         .map(led -> ledger.sendTo(led.getKey(), new LedgerRequest.Wake(led.getValue()))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
-                .orTimeout(WAKE_PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .exceptionally(_ -> null)
-                .join();
+                .orTimeout(WAKE_PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
     private static <T> T await(CompletionStage<T> step) {

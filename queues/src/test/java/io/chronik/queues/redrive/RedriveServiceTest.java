@@ -1,6 +1,7 @@
 package io.chronik.queues.redrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.chronik.admin.redrive.RedriveRequest;
@@ -8,11 +9,14 @@ import io.chronik.admin.redrive.RedriveRequest.Letter;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.ResourcePermission;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,5 +59,18 @@ class RedriveServiceTest {
         Throwable denial = catchThrowable(() -> RedriveService.requirePermissions(request, new AllBut(missing, on)));
 
         assertThat(denial instanceof AuthorizationException).isEqualTo(isDenied);
+    }
+
+    @Test
+    void aLeaderThatMissesItsWakeUpIsToldAgainOrTheRedriveFails() {
+        CompletableFuture<?> missed = CompletableFuture.failedFuture(Errors.NETWORK_EXCEPTION.exception());
+        var responses = List.<CompletableFuture<?>>of(missed, CompletableFuture.completedFuture(true))
+                .iterator();
+
+        RedriveService.awaitLeaders(responses::next, Runnable::run);
+
+        assertThat(responses.hasNext()).isFalse();
+        assertThatThrownBy(() -> RedriveService.awaitLeaders(() -> missed, Runnable::run))
+                .hasMessageContaining("may overtake");
     }
 }
