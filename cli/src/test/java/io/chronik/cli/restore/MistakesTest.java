@@ -49,7 +49,6 @@ class MistakesTest {
                 "chronik.backup.enable=true",
                 "chronik.backup.interval.ms=3600000",
                 "log.retention.hours=-1",
-                "log.cleaner.backoff.ms=100",
                 "group.share.delivery.count.limit=9");
     }
 
@@ -73,7 +72,7 @@ class MistakesTest {
 
         // Then
         assertThat(node.read("orders-then")).containsExactly("0=a", "1=b", "2=c");
-        assertThat(report).doesNotContain("lacks");
+        assertThat(report).doesNotContain("lacks", "old timestamps");
     }
 
     @Test
@@ -136,6 +135,19 @@ class MistakesTest {
 
         // Then
         assertThat(node.read("prices-then")).containsExactly("0=3", "1=4");
+    }
+
+    @Test
+    void aReplayWithOldTimestampsIsNamedWithTheTimeThatLeavesItOut() {
+        backedUp("imports", "a");
+        Instant time = between();
+        await(node.producer(Map.of()).send(new ProducerRecord<>("imports", 0, 1_000L, "k", "replayed")));
+
+        String report = node.output("topic restore imports --as imports-then --dry-run --to-time " + time);
+
+        assertThat(report).containsPattern("old timestamps .* offsets 1 to 1 of partition 0");
+        node.output("topic restore imports --as imports-then " + report.replaceAll("(?s).*(--to-time \\S+).*", "$1"));
+        assertThat(node.read("imports-then")).containsExactly("0=a");
     }
 
     @Test

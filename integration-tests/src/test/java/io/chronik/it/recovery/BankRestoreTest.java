@@ -60,7 +60,7 @@ class BankRestoreTest {
                     .set("chronik.backup.interval.ms", "2000")
                     .set("offsets.topic.num.partitions", "3")
                     .set("transaction.state.log.num.partitions", "3")
-                    .set("log.cleaner.backoff.ms", "500");
+                    .set("log.retention.check.interval.ms", "500");
             if (round > 0) node.set("chronik.restore.url", url);
         });
     }
@@ -155,15 +155,10 @@ class BankRestoreTest {
 
     /// Each order below its job's offset is debited once, no other is, and the savings have that money.
     private long audit() {
-        List<Long> offsets = IntStream.range(0, JOBS)
-                .mapToObj(index -> Clients.get(cluster.admin()
-                                .listConsumerGroupOffsets("job-" + index)
-                                .partitionsToOffsetAndMetadata())
-                        .values()
-                        .stream()
-                        .mapToLong(OffsetAndMetadata::offset)
-                        .sum())
-                .toList();
+        List<Long> offsets = Awaitility.await("the downloaded offsets")
+                .atMost(LIMIT)
+                .ignoreExceptions()
+                .until(this::jobOffsets, _ -> true);
         List<String> ordered = read("orders").stream()
                 .filter(order -> order.offset() < offsets.get(order.partition()))
                 .map(order -> idOf(order) + "=" + order.value())
@@ -179,6 +174,18 @@ class BankRestoreTest {
                         .mapToLong(debit -> Long.parseLong(debit.value()))
                         .sum());
         return ordered.size();
+    }
+
+    private List<Long> jobOffsets() {
+        List<Long> offsets = new ArrayList<>();
+        for (int index = 0; index < JOBS; index++) {
+            var committed = Clients.get(
+                    cluster.admin().listConsumerGroupOffsets("job-" + index).partitionsToOffsetAndMetadata());
+            offsets.add(committed.values().stream()
+                    .mapToLong(OffsetAndMetadata::offset)
+                    .sum());
+        }
+        return offsets;
     }
 
     private Map<String, Long> savings() {

@@ -3,12 +3,16 @@ package io.chronik.tiers.restore.time;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.PointDetails;
+import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.TopicPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /// One partition at a time, from its copies in successive points. Blocks on the store.
@@ -124,6 +128,29 @@ final class PartitionAtTime {
     /// The records with earlier timestamps that [#endAt] has left out.
     List<JoinedCopy.Gap> leftOut() {
         return endOffset() < timeEndOffset ? List.of(new JoinedCopy.Gap(endOffset(), timeEndOffset)) : List.of();
+    }
+
+    /// The last records, if their timestamps are older than the point before, which lacks them. Such timestamps
+    /// do not say when they were written.
+    List<JoinedCopy.Gap> backdated() {
+        RestoreSource first = sources.getFirst();
+        long fromOffset = Math.max(before.endOffset(), copy().log().startOffset());
+        long endOffset = endOffset();
+        if (first.point().timeMs() > timeMs || fromOffset >= endOffset) return List.of();
+        long earliestMs = first.point().completeMs(key.topicId(), key.index());
+        AtomicLong datedEnd = new AtomicLong(fromOffset);
+        for (RemoteSegment segment : copy().segments().reversed()) {
+            if (segment.endOffset() <= datedEnd.get()) break;
+            if (segment.baseOffset() >= endOffset || segment.maxTimestamp() < earliestMs) continue;
+            reader.read(List.of(segment), fromOffset, (batches, blockEnd) -> {
+                for (RecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
+                    if (batch.nextOffset() <= endOffset && batch.maxTimestamp() >= earliestMs)
+                        datedEnd.accumulateAndGet(batch.nextOffset(), Math::max);
+                }
+                return blockEnd < endOffset;
+            });
+        }
+        return datedEnd.get() < endOffset ? List.of(new JoinedCopy.Gap(datedEnd.get(), endOffset)) : List.of();
     }
 
     /// The restored records that were deleted between the points, before or after the time.

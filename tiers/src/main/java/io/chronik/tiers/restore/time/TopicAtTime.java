@@ -56,6 +56,8 @@ public final class TopicAtTime {
 
     /// @param sources the points that [TopicSearch] has found
     public Result of(List<RestoreSource> sources) {
+        long pointMs = sources.getFirst().point().timeMs();
+        if (pointMs == timeMs && sources.size() > 1) return of(sources.subList(0, 1));
         List<PartitionAtTime> partitions = inParallel(
                 PartitionKey.of(topicIn(sources.getLast())), key -> new PartitionAtTime(reader, sources, key, timeMs));
         keepTransactionsWhole(partitions);
@@ -71,6 +73,11 @@ public final class TopicAtTime {
                 "It includes records that were deleted between the backup points around that time",
                 partitions,
                 PartitionAtTime::deletedSince);
+        note(
+                "It includes records with old timestamps that may have been written after that time (--to-time "
+                        + Instant.ofEpochMilli(pointMs) + " restores only the point before them)",
+                partitions,
+                PartitionAtTime::backdated);
         long completeMs =
                 partitions.stream().mapToLong(PartitionAtTime::completeMs).min().orElse(timeMs);
         if (completeMs == BackupPoint.NEVER)
