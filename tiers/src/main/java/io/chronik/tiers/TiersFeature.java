@@ -34,7 +34,6 @@ import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
-import io.chronik.tiers.restore.TopicRestorer;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.status.NodeStorageStatus;
 import io.chronik.tiers.status.StorageStatusService;
@@ -91,15 +90,7 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                 .isBlank();
         cluster.replicas().useRemoteStorage(this);
         Extensions.serve(
-                cluster,
-                RestoreRequest.TAG,
-                () -> new RestoreService(
-                        cluster,
-                        () -> new TopicRestorer(
-                                cluster,
-                                tiers().stores(),
-                                tiers().access(),
-                                timeMs -> tiers().backup().ifPresent(backup -> backup.catchUp(timeMs)))));
+                cluster, RestoreRequest.TAG, () -> new RestoreService(cluster, () -> tiers().topicRestorer(cluster)));
         Extensions.decide(cluster, RestoreService.DECISION_TAG, () -> RestoreService.DECISION);
         Extensions.decide(cluster, PartitionLoader.TAG, () -> PartitionLoader.DECISION);
         Extensions.serve(

@@ -23,6 +23,7 @@ import io.chronik.tiers.owner.HeartbeatWriter;
 import io.chronik.tiers.read.NodeReads;
 import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.RestoreReports;
+import io.chronik.tiers.restore.TopicRestorer;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.status.StorageParts;
 import io.chronik.tiers.store.Manifests;
@@ -108,6 +109,10 @@ public final class NodeTiers implements TierPart {
 
     public Stores stores() {
         return stores;
+    }
+
+    public TopicRestorer topicRestorer(ClusterContext cluster) {
+        return new TopicRestorer(cluster, stores, access, timeMs -> backup.ifPresent(own -> own.catchUp(timeMs)));
     }
 
     public StorageParts parts() {
