@@ -5,15 +5,20 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.Decision;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.extension.ControllerDecision;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -37,6 +42,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.Header;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -125,14 +131,17 @@ class CopyTest {
         assertThat(offsets(partition)).containsExactly(10L, 11L);
     }
 
+    /// A leader of an earlier release would let held records expire in the store.
     @Test
-    void aFillingDiskDropsUploadedRecordsExceptThoseOfQueues() throws IOException {
+    void aFillingDiskDropsUploadedRecordsButThoseOfQueuesOnlyAfterTheUpgrade() throws IOException {
         // Given
         FileStore disk = Files.getFileStore(directory);
         Assumptions.assumeTrue(disk.getUsableSpace() < disk.getTotalSpace() * 0.98, "the disk is not empty");
+        setMetadataVersion(MetadataVersions.TIERS);
         TopicPartition held = create("dlq.held", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
         TopicPartition plain = create("plain", 1, Map.of());
-        produce(held.topic(), 1, 10);
+        var letter = new DeadLetter(plain, 0, "workers", 1, "", System.currentTimeMillis(), 0, true, 0);
+        produce(held.topic(), 1, 10, letter.headersAfter(new Header[0]));
         eventually(() -> assertThat(offset(held, OffsetSpec.latestTiered())).isEqualTo(9));
         produce(plain.topic(), 1, 10);
         ConfigResource allNodes = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -140,11 +149,24 @@ class CopyTest {
         // When
         alter(allNodes, Map.of("chronik.storage.disk.percent", "1"));
         eventually(() -> assertThat(offset(plain, OffsetSpec.earliestLocal())).isEqualTo(10));
-        alter(allNodes, Map.of("chronik.storage.disk.percent", "100"));
+        eventually(() -> assertThat(
+                        node.context().cluster().replicas().holds().report().stops())
+                .isNotEmpty());
 
         // Then
         assertThat(offset(held, OffsetSpec.earliestLocal())).isZero();
         assertThat(offsets(plain)).hasSize(10);
+
+        setMetadataVersion(MetadataVersions.FAULT_TOLERANCE);
+        eventually(() -> assertThat(offset(held, OffsetSpec.earliestLocal())).isEqualTo(10));
+        alter(allNodes, Map.of("chronik.storage.disk.percent", "100"));
+        assertThat(offsets(held)).hasSize(10);
+    }
+
+    /// A new cluster has the newest version, and no request lowers it.
+    private void setMetadataVersion(short version) {
+        var change = new Command.SetFeature(MetadataVersions.FEATURE, version);
+        get(ControllerDecision.here(node.context().cluster().metadata(), _ -> new Decision<>(List.of(change), true)));
     }
 
     @Test
@@ -174,11 +196,12 @@ class CopyTest {
         return new TopicPartition(topic, 0);
     }
 
-    private void produce(String topic, int partitions, int count) {
+    private void produce(String topic, int partitions, int count, Header... headers) {
         try (var producer = Clients.producer(address)) {
             List<Future<RecordMetadata>> sent = new ArrayList<>();
             for (int i = 0; i < partitions * count; i++)
-                sent.add(producer.send(new ProducerRecord<>(topic, i % partitions, null, "v")));
+                sent.add(producer.send(
+                        new ProducerRecord<>(topic, i % partitions, (String) null, "v", List.of(headers))));
             sent.forEach(Clients::get);
         }
     }
