@@ -27,7 +27,7 @@ class ElectionMutantsTest {
                         "before.get().epoch() == process.cleanEpoch()",
                         "true",
                         1_000_006L),
-                mutant("the first candidate that returns leads", "LogComparison", "Math.min(2, all)", "1", 1_000_007L),
+                mutant("the first candidate that returns leads", "LogComparison", "Math.min(2, all)", "1", 1_000_057L),
                 mutant(
                         "the shorter log wins",
                         "LogComparison",

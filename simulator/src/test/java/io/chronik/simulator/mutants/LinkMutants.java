@@ -38,7 +38,7 @@ final class LinkMutants {
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
                     "knownEpoch < -1",
                     155L),
-            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 0L),
+            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 2L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",
@@ -60,7 +60,7 @@ final class LinkMutants {
                     "PromotionCheck",
                     "if (row.logEndOffset() < row.sourceEndOffset()) {",
                     "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
-                    9L));
+                    10L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

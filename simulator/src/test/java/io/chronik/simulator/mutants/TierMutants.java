@@ -22,7 +22,7 @@ final class TierMutants {
                     "CopyCommit",
                     "return state.leader() == change.leader && state.leaderEpoch() == change.leaderEpoch;",
                     "return true;",
-                    14L),
+                    7L),
             mutant(
                     "records of open transactions are uploaded",
                     "Planner",
@@ -34,13 +34,13 @@ final class TierMutants {
                     "Upload",
                     "open = base.open();",
                     "open = List.of();",
-                    0L),
+                    14L),
             mutant(
                     "a remote read misses abort markers in later objects",
                     "TieredLog",
                     " && segment.openFrom() >= toOffset) return true;",
                     ") return true;",
-                    0L),
+                    27L),
             mutant(
                     "offsets between the copy and the local log are skipped",
                     "TieredLog",
@@ -58,31 +58,31 @@ final class TierMutants {
                     "BlockCache",
                     "index == null && !part.block().matches(ByteBuffer.wrap(bytes, 0, part.sizeBytes()))",
                     "bytes.length == 0",
-                    12L),
+                    14L),
             mutant(
                     "the collector does not mark the pages of a manifest",
                     "Marks",
                     "if (!mark(page, start) && skipKnown) return Steps.done();",
                     "",
-                    22L),
+                    9L),
             mutant(
                     "the collector deletes objects of the generations that can still be committed",
                     "Collector",
                     "key.generation() > generation - 2 || marks.isUsed(key)) return false;",
                     "marks.isUsed(key)) return false; if (key.generation() > generation - 2) return true;",
-                    7L),
+                    3L),
             mutant(
                     "a replica that copies only the tail gets no producer state",
                     "Following",
                     "range.producers().ifPresent(replica.log::adoptProducers);",
                     "",
-                    21L),
+                    74L),
             mutant(
                     "an unclean leader does not continue the copy",
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
                     "",
-                    12L));
+                    44L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);
