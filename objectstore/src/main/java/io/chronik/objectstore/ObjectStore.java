@@ -35,10 +35,8 @@ public interface ObjectStore extends AutoCloseable {
     }
 
     private CompletableFuture<Boolean> isMissing(String key, Throwable failure) {
-        StoreFailure.Kind kind =
-                StoreFailure.in(failure).map(StoreFailure::kind).orElse(null);
-        if (kind != StoreFailure.Kind.ACCESS_DENIED)
-            return CompletableFuture.completedFuture(kind == StoreFailure.Kind.NO_SUCH_OBJECT);
+        if (!StoreFailure.is(failure, StoreFailure.Kind.ACCESS_DENIED))
+            return CompletableFuture.completedFuture(StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT));
         return listAll(key)
                 .handle((entries, unlisted) -> unlisted == null
                         && entries.stream().noneMatch(entry -> entry.key().equals(key)));

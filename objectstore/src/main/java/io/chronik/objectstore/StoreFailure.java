@@ -1,5 +1,6 @@
 package io.chronik.objectstore;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,13 @@ public final class StoreFailure extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /// Whether `thrown` is, or was caused by, a failure of one of `kinds`.
+    public static boolean is(Throwable thrown, Kind... kinds) {
+        return in(thrown)
+                .filter(failure -> List.of(kinds).contains(failure.kind))
+                .isPresent();
     }
 
     /// The failure that `thrown` is or was caused by, such as the cause of a `CompletionException`.

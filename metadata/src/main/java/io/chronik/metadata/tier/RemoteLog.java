@@ -62,4 +62,37 @@ public record RemoteLog(
     public boolean isEmpty() {
         return startOffset >= endOffset;
     }
+
+    public RemoteLog withManifest(Optional<ObjectAddress> address) {
+        return new RemoteLog(
+                version,
+                mode,
+                startOffset,
+                endOffset,
+                lastEpoch,
+                sizeBytes,
+                newestMs,
+                address,
+                open,
+                cut,
+                compacted,
+                copiedMs);
+    }
+
+    /// `bytes` and `timestampMs` are the size and the newest timestamp of the segments from `offset` on.
+    public RemoteLog withStart(long offset, long bytes, long timestampMs) {
+        return new RemoteLog(
+                version,
+                mode,
+                offset,
+                endOffset,
+                lastEpoch,
+                bytes,
+                timestampMs,
+                manifest,
+                open,
+                cut,
+                compacted,
+                copiedMs);
+    }
 }

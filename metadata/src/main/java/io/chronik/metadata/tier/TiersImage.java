@@ -18,6 +18,11 @@ public record TiersImage(
         return ofTopic == null ? RemoteLog.NONE : ofTopic.getOrDefault(partition, RemoteLog.NONE);
     }
 
+    /// The generation of the claim, or 0 if there is none.
+    public long generation() {
+        return claim.map(StoreClaim::generation).orElse(0L);
+    }
+
     public TiersImage with(Uuid topicId, int partition, RemoteLog log) {
         PMap<Integer, RemoteLog> ofTopic = logs.getOrDefault(topicId, HashTreePMap.empty());
         return withLogs(logs.plus(topicId, ofTopic.plus(partition, log)));

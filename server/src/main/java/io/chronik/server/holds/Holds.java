@@ -44,7 +44,7 @@ public final class Holds {
         this.workers = workers;
     }
 
-    /// Call it in the install phase, before any replica is open.
+    /// Only later deletions ask `source`.
     public void register(HoldSource source) {
         sources.add(source);
     }

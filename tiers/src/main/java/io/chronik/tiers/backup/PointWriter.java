@@ -2,7 +2,6 @@ package io.chronik.tiers.backup;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupKey;
@@ -81,7 +80,7 @@ final class PointWriter {
 
     /// The point that describes `image`. Writes nothing.
     BackupPoint draft(ClusterImage image, long timeMs, List<NodeProgress> nodes, PointDetails details) {
-        long generation = image.tiers().claim().map(StoreClaim::generation).orElse(0L);
+        long generation = image.tiers().generation();
         Map<Uuid, List<Long>> completeMs = Completeness.of(image, timeMs, nodes, own().orElse(null));
         BackupPoint.Secrets secrets = settings.keyFile().isPresent()
                 ? BackupPoint.Secrets.INCLUDED

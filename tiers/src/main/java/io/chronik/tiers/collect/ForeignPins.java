@@ -82,10 +82,7 @@ final class ForeignPins {
     }
 
     private static boolean isGivenUp(Throwable failure) {
-        return StoreFailure.in(failure)
-                .map(StoreFailure::kind)
-                .filter(kind -> kind == StoreFailure.Kind.NO_SUCH_BUCKET || kind == StoreFailure.Kind.ACCESS_DENIED)
-                .isPresent();
+        return StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_BUCKET, StoreFailure.Kind.ACCESS_DENIED);
     }
 
     /// Any thread.

@@ -83,9 +83,7 @@ final class Marks {
     /// A point can outlive its manifests: those that were lost, and those in the store that the cluster was restored
     /// from. No manifest lists objects of a later generation than its own, so the sweep goes on with those.
     private CompletableFuture<Void> onUnreadable(ObjectAddress manifest, Throwable failure) {
-        StoreFailure.Kind kind =
-                StoreFailure.in(failure).map(StoreFailure::kind).orElse(null);
-        if (kind != StoreFailure.Kind.NO_SUCH_OBJECT && kind != StoreFailure.Kind.NO_SUCH_BUCKET)
+        if (!StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT, StoreFailure.Kind.NO_SUCH_BUCKET))
             return CompletableFuture.failedFuture(failure);
         if (manifest.url().isEmpty() || manifest.url().equals(ownUrl))
             unknownGeneration = Math.max(

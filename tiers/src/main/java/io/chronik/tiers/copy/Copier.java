@@ -5,7 +5,6 @@ import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
@@ -113,7 +112,7 @@ public final class Copier implements AutoCloseable {
         this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.holds());
         this.configured = image.get();
         this.settings = config.node(configured);
-        this.checks = new CheckSchedule(lane.nowMs(), generationOf(configured));
+        this.checks = new CheckSchedule(lane.nowMs(), configured.tiers().generation());
     }
 
     public void start() {
@@ -225,10 +224,6 @@ public final class Copier implements AutoCloseable {
         return led.values().stream().map(LedPartition::upkeep);
     }
 
-    private static long generationOf(ClusterImage image) {
-        return image.tiers().claim().map(StoreClaim::generation).orElse(0L);
-    }
-
     /// Does not wait for the store. Uploads in flight are never committed.
     @Override
     public void close() {
@@ -246,7 +241,12 @@ public final class Copier implements AutoCloseable {
             lacksAccess = false;
             led.values().forEach(LedPartition::invalidatePlan);
         }
-        checks.onTick(this::upkeeps, settings.upkeep(), settings.backsUp(), generationOf(image.get()), lane.nowMs());
+        checks.onTick(
+                this::upkeeps,
+                settings.upkeep(),
+                settings.backsUp(),
+                image.get().tiers().generation(),
+                lane.nowMs());
         advanceAll();
         checkDisk();
         lane.after(settings.tickMs(), this::tick);

@@ -86,19 +86,7 @@ final class CutMarks {
         List<RemoteSegment> listed = manifest.orElse(Manifest.EMPTY).segments();
         if (log.startOffset() > offset && (listed.isEmpty() || listed.getFirst().baseOffset() > offset))
             return Optional.empty();
-        RemoteLog moved = new RemoteLog(
-                log.version(),
-                log.mode(),
-                offset,
-                log.endOffset(),
-                log.lastEpoch(),
-                log.sizeBytes(),
-                log.newestMs(),
-                log.manifest(),
-                log.open(),
-                log.cut(),
-                log.compacted(),
-                log.copiedMs());
+        RemoteLog moved = log.withStart(offset, log.sizeBytes(), log.newestMs());
         return Optional.of(RemoteLogs.from(moved, offset, manifest));
     }
 

@@ -449,7 +449,7 @@ final class LedPartition {
                 upkeep.start(writer.context()),
                 transfer.step,
                 result -> result.ifPresent(imported -> uploaded =
-                        new Uploaded(base, RemoteLogs.withManifest(base, imported.address()), imported.manifest())));
+                        new Uploaded(base, base.withManifest(Optional.of(imported.address())), imported.manifest())));
         return true;
     }
 

@@ -2,7 +2,6 @@ package io.chronik.tiers.copy;
 
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.SegmentInfo;
-import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
@@ -47,19 +46,7 @@ final class RemoteLogs {
             sizeBytes += segment.sizeBytes();
             newestMs = Math.max(newestMs, segment.newestMs());
         }
-        return new RemoteLog(
-                log.version(),
-                log.mode(),
-                startOffset,
-                log.endOffset(),
-                log.lastEpoch(),
-                sizeBytes,
-                newestMs,
-                log.manifest(),
-                log.open(),
-                log.cut(),
-                log.compacted(),
-                log.copiedMs());
+        return log.withStart(startOffset, sizeBytes, newestMs);
     }
 
     static RemoteLog emptyAt(RemoteLog log, long offset) {
@@ -69,22 +56,6 @@ final class RemoteLogs {
 
     static RemoteLog withMode(RemoteLog log, RemoteLog.Mode mode) {
         return with(log, log.version(), mode, log.compacted());
-    }
-
-    static RemoteLog withManifest(RemoteLog log, ObjectAddress manifest) {
-        return new RemoteLog(
-                log.version(),
-                log.mode(),
-                log.startOffset(),
-                log.endOffset(),
-                log.lastEpoch(),
-                log.sizeBytes(),
-                log.newestMs(),
-                Optional.of(manifest),
-                log.open(),
-                log.cut(),
-                log.compacted(),
-                log.copiedMs());
     }
 
     static RemoteLog asCompacted(RemoteLog log) {

@@ -173,14 +173,12 @@ public final class CopyUpkeep {
     }
 
     private void onFailure(Throwable thrown, boolean checks) {
-        Optional<StoreFailure> cause = StoreFailure.in(thrown);
-        failure = cause.map(StoreFailure::getMessage).orElseGet(thrown::toString);
+        failure = StoreFailure.in(thrown).map(StoreFailure::getMessage).orElseGet(thrown::toString);
         retryAtMs = lane.nowMs() + Math.min(MAX_RETRY_MS, MIN_RETRY_MS << Math.min(failureCount++, 10));
         if (checks) return;
         isRecopyDue = canRecopy;
-        if (UpkeepContext.isDamage(thrown)
-                || cause.filter(it -> it.kind() == StoreFailure.Kind.NO_SUCH_BUCKET)
-                        .isPresent()) foreignDamage = Optional.of(failure);
+        if (UpkeepContext.isDamage(thrown) || StoreFailure.is(thrown, StoreFailure.Kind.NO_SUCH_BUCKET))
+            foreignDamage = Optional.of(failure);
     }
 
     private void publish() {

@@ -67,9 +67,6 @@ public record UpkeepContext(
 
     /// Whether the failure says that an object is missing or damaged.
     static boolean isDamage(Throwable failure) {
-        return StoreFailure.in(failure)
-                .map(StoreFailure::kind)
-                .filter(kind -> kind == StoreFailure.Kind.NO_SUCH_OBJECT || kind == StoreFailure.Kind.DAMAGED_OBJECT)
-                .isPresent();
+        return StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT, StoreFailure.Kind.DAMAGED_OBJECT);
     }
 }

@@ -171,10 +171,7 @@ class UpkeepTest extends CopyingNode {
         applyLocalRetention();
         source.objects().putAll(store.objects());
         store.objects().clear();
-        setRemote(RemoteLogs.withManifest(
-                remote(),
-                new ObjectAddress(
-                        source.url(), remote().manifest().orElseThrow().key())));
+        setRemote(remote().withManifest(remote().manifest().map(own -> new ObjectAddress(source.url(), own.key()))));
         image = image.apply(new TierCommand.SetTopicOrigin(
                 partition().id().topicId(), new TopicOrigin(source.url(), TOPIC, 0, 0, List.of(), List.of())));
         source.fail(StoreFailure.Kind.TIMEOUT, call -> call.key().endsWith(".segment"));

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.copy.CutMark;
 import java.util.HashMap;
@@ -48,7 +47,7 @@ final class PendingCut {
             if (leaderOf(mark, image).isEmpty()) continue;
             PartitionKey key = keyOf(mark);
             marks.put(key, mark);
-            if (mark.version() < 0) awaited.put(key, generationOf(image));
+            if (mark.version() < 0) awaited.put(key, image.tiers().generation());
             else if (mark.version() == key.logIn(image).version())
                 reached.put(key, new Reached(key.logIn(image), mark.cleanEndOffset()));
         }
@@ -68,14 +67,14 @@ final class PendingCut {
             if (mark != null && mark.log().isPresent())
                 onReached(key, new Reached(mark.log().get(), mark.cleanEndOffset()), now);
             else if (leader.isEmpty() || (mark == null && responses.containsKey(leader.get()))) awaited.remove(key);
-            else if (mark != null) awaited.put(key, generationOf(now));
+            else if (mark != null) awaited.put(key, now.tiers().generation());
         }
         return isSettled();
     }
 
     /// The collector deletes a replaced manifest in its second sweep, and has not known that this one is needed.
     private void onReached(PartitionKey key, Reached copy, ClusterImage now) {
-        long sweeps = generationOf(now) - requireNonNull(awaited.remove(key));
+        long sweeps = now.tiers().generation() - requireNonNull(awaited.remove(key));
         if (sweeps <= 1 || copy.log.isEmpty() || copy.log.equals(key.logIn(now))) reached.put(key, copy);
     }
 
@@ -109,9 +108,5 @@ final class PendingCut {
 
     private static PartitionKey keyOf(CutMark mark) {
         return new PartitionKey(mark.topicId(), mark.partition());
-    }
-
-    private static long generationOf(ClusterImage image) {
-        return image.tiers().claim().map(StoreClaim::generation).orElse(0L);
     }
 }

@@ -40,20 +40,7 @@ public record RestoreSource(
     /// A partition's copy, with the address of its manifest as the restored cluster must store it.
     public RemoteLog remoteLog(Uuid topicId, int partition) {
         RemoteLog log = point.image().tiers().remoteLog(topicId, partition);
-        if (isResolved) return log;
-        return new RemoteLog(
-                log.version(),
-                log.mode(),
-                log.startOffset(),
-                log.endOffset(),
-                log.lastEpoch(),
-                log.sizeBytes(),
-                log.newestMs(),
-                log.manifest().map(this::relocated),
-                log.open(),
-                log.cut(),
-                log.compacted(),
-                log.copiedMs());
+        return isResolved ? log : log.withManifest(log.manifest().map(this::relocated));
     }
 
     private ObjectAddress relocated(ObjectAddress address) {

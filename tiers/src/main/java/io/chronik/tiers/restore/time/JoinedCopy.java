@@ -42,20 +42,7 @@ record JoinedCopy(RemoteLog log, List<RemoteSegment> segments) {
     JoinedCopy listedBy(Optional<ObjectAddress> manifest, long startOffset) {
         long sizeBytes = segments.stream().mapToLong(RemoteSegment::dataBytes).sum();
         return new JoinedCopy(
-                new RemoteLog(
-                        log.version(),
-                        log.mode(),
-                        startOffset,
-                        log.endOffset(),
-                        log.lastEpoch(),
-                        sizeBytes,
-                        log.newestMs(),
-                        manifest,
-                        log.open(),
-                        log.cut(),
-                        log.compacted(),
-                        log.copiedMs()),
-                segments);
+                log.withStart(startOffset, sizeBytes, log.newestMs()).withManifest(manifest), segments);
     }
 
     boolean needsManifest() {
