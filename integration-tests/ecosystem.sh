@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs unmodified programs that need exactly-once against nodes built from this checkout; docs/compatibility.md describes
+# Runs unmodified programs that need exactly-once against nodes built from this checkout; docs/tested.md describes
 # each one. Builds and installs whatever is missing, and exits with 0 if all results are correct.
 #
 #   integration-tests/ecosystem.sh           all of them

@@ -1,7 +1,7 @@
 """Runs the README, section by section: transcript.py README STEPS [PREFIX...]
 
-STEPS is a page with the README's headings; it describes its own format. PREFIX runs a command as the package's user.
-Without it, this only checks that STEPS covers the README.
+STEPS is a page with the README's headings and more; it describes its own format. PREFIX runs a command as the
+package's user. Without it, this only checks that STEPS covers the README.
 """
 
 import os
@@ -39,7 +39,7 @@ def mentioned(section: str) -> list[str]:
 
 
 def gaps(readme: dict[str, str], added: dict[str, str]) -> list[str]:
-    found = [f"the section {title!r} is in only one page" for title in sorted(readme.keys() ^ added.keys())]
+    found = [f"the section {title!r} is missing" for title in sorted(readme.keys() - added.keys())]
     for title in sorted(readme.keys() & added.keys()):
         covered = [command for command, _ in steps(added[title])] + re.findall(r"Not run: `(.*?)`", added[title])
         for command in mentioned(readme[title]):
@@ -99,7 +99,7 @@ def main(readme_page: str, steps_page: str, *prefix: str) -> None:
     for title in added:
         print(f"== {title}", flush=True)
         # The README shows the output of commands that fail, but not their exit codes.
-        for section, may_fail in (readme[title], True), (added[title], False):
+        for section, may_fail in (readme.get(title, ""), True), (added[title], False):
             for command, wanted in steps(section):
                 check(beside if command.startswith(CLIENTS) else user, command, wanted, may_fail and bool(wanted))
 

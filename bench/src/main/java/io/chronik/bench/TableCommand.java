@@ -7,11 +7,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Renders the tables in README.md, bench/README.md and bench/RESULTS.md.
+/// Renders the tables in README.md and bench/RESULTS.md.
 @Command(
         name = "table",
         mixinStandardHelpOptions = true,
-        description = "Renders the tables of README.md, bench/README.md and bench/RESULTS.md again from"
+        description = "Renders the tables of README.md and bench/RESULTS.md again from"
                 + " bench/results/*.json; the newest results of a case count.",
         footer = {
             "",

@@ -19,9 +19,26 @@ public final class HeadlineTable {
     private static final String CPU = "… broker CPU, s per GiB";
     private static final String P99 = "… end-to-end p99, ms";
 
+    private static final Row FULL_SPEED =
+            row("full speed, 16 partitions: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE);
+    private static final Row FULL_SPEED_CPU = row(CPU, Applications.FULL_16, Metric.CPU_PER_GIB, LESS);
+    private static final Row CLUSTER =
+            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE);
+    private static final Row FAILOVER = row(
+            "three nodes, kill -9 of a leader: ms without an ack", "failover-kill-leader", Metric.UNAVAILABLE_MS, LESS);
+    private static final Row START = row("start to the first response: s", "start-stop", "startSeconds", LESS);
+
+    private static final List<Row> README_ROWS = List.of(
+            FULL_SPEED,
+            FULL_SPEED_CPU,
+            row("10,000/s, 16 partitions: end-to-end p99, ms", Applications.RATE_16, Metric.P99_MS, LESS),
+            CLUSTER,
+            FAILOVER,
+            START);
+
     static final List<Row> ROWS = List.of(
-            row("full speed, 16 partitions: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE),
-            row(CPU, Applications.FULL_16, Metric.CPU_PER_GIB, LESS),
+            FULL_SPEED,
+            FULL_SPEED_CPU,
             row("full speed, 1,000 partitions: MiB/s", Applications.FULL_1000, Metric.MIB_PER_SECOND, MORE),
             row(CPU, Applications.FULL_1000, Metric.CPU_PER_GIB, LESS),
             row("full speed, three groups: MiB/s", Applications.THREE_GROUPS, Metric.MIB_PER_SECOND, MORE),
@@ -31,7 +48,7 @@ public final class HeadlineTable {
             row("20,000/s, 100 partitions: broker CPU, s per GiB", Applications.RATE_100, Metric.CPU_PER_GIB, LESS),
             row(P99, Applications.RATE_100, Metric.P99_MS, LESS),
             row("10,000/s beside a catch-up: producer's p99, ms", Applications.CATCH_UP, Metric.ACK_P99_MS, LESS),
-            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE),
+            CLUSTER,
             row(CPU, Applications.CLUSTER_FULL_16, Metric.CPU_PER_GIB, LESS),
             row("three nodes, 10,000/s: broker CPU, s per GiB", Applications.CLUSTER_RATE_16, Metric.CPU_PER_GIB, LESS),
             row(P99, Applications.CLUSTER_RATE_16, Metric.P99_MS, LESS),
@@ -41,12 +58,8 @@ public final class HeadlineTable {
                     Metric.CPU_PER_GIB,
                     LESS),
             row(P99, Applications.CLUSTER_RATE_100, Metric.P99_MS, LESS),
-            row(
-                    "three nodes, kill -9 of a leader: ms without an ack",
-                    "failover-kill-leader",
-                    Metric.UNAVAILABLE_MS,
-                    LESS),
-            row("start to the first response: s", "start-stop", "startSeconds", LESS));
+            FAILOVER,
+            START);
 
     private final List<Results> newestFirst;
 
@@ -80,11 +93,12 @@ public final class HeadlineTable {
                 .toList();
     }
 
+    /// The rows that the README shows.
     public String render() {
-        return render(ROWS);
+        return render(README_ROWS);
     }
 
-    /// Only the rows that were measured.
+    /// All rows that were measured.
     public String renderMeasured() {
         return render(ROWS.stream().filter(row -> cells(row).isPresent()).toList());
     }

@@ -19,14 +19,12 @@ public record Pages(Path checkout) {
     public Map<Path, String> rendered() throws IOException {
         Tables tables = Tables.of(saved());
         Map<Path, String> pages = new LinkedHashMap<>();
-        for (String name : List.of("README.md", "bench/README.md")) {
-            Path readme = checkout.resolve(name);
-            pages.put(
-                    readme,
-                    new Sections(Files.readString(readme))
-                            .with("headline", tables.headline)
-                            .text());
-        }
+        Path readme = checkout.resolve("README.md");
+        pages.put(
+                readme,
+                new Sections(Files.readString(readme))
+                        .with("headline", tables.headline)
+                        .text());
         Path results = checkout.resolve("bench/RESULTS.md");
         pages.put(
                 results,

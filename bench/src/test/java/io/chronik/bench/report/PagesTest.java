@@ -7,7 +7,6 @@ import io.chronik.bench.load.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +48,8 @@ class PagesTest {
     @Test
     void allPagesAreRewritten() throws IOException {
         saved("1", "app-full-16p", 110);
-        List<Path> readmes = List.of(directory.resolve("README.md"), directory.resolve("bench/README.md"));
-        for (Path readme : readmes) Files.writeString(readme, "a\n<!-- headline -->\n<!-- end of headline -->\n");
+        Path readme = directory.resolve("README.md");
+        Files.writeString(readme, "a\n<!-- headline -->\n<!-- end of headline -->\n");
         Files.writeString(directory.resolve("bench/RESULTS.md"), """
                 <!-- targets -->
                 <!-- end of targets -->
@@ -60,8 +59,7 @@ class PagesTest {
 
         new Pages(directory).rewrite();
 
-        for (Path readme : readmes)
-            assertThat(readme).content().startsWith("a\n").contains("| full speed, 16 partitions: MiB/s | 110 |");
+        assertThat(readme).content().startsWith("a\n").contains("| full speed, 16 partitions: MiB/s | 110 |");
         assertThat(directory.resolve("bench/RESULTS.md"))
                 .content()
                 .contains("| full speed, 16 partitions: MiB/s consumed | 110 |");
