@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.admin.redrive.BatchRecords;
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.trash.TrashClient;
@@ -186,16 +187,21 @@ class KeptRecordsOnNodesTest {
                 .isEqualTo(2));
         awaitRetentionChecks();
         assertThat(startOffset(kind, 0)).isLessThanOrEqualTo(answer == ACCEPT ? 1 : 0);
+        assertHeldUntilTheGroupIsDeleted(kind, kind, 3);
+    }
+
+    /// `name` is that of the topic and of its group.
+    private static void assertHeldUntilTheGroupIsDeleted(String name, String kind, long endOffset) {
         try (ExtensionClient client =
                 new ExtensionClient(Map.of("bootstrap.servers", "127.0.0.1:" + cluster.port(1)))) {
-            eventually(() -> assertThat(client.send(HoldsRequest.extension(), new HoldsRequest(kind))
+            eventually(() -> assertThat(client.send(HoldsRequest.extension(), new HoldsRequest(name))
                             .holds())
                     .singleElement()
                     .matches(
-                            hold -> hold.kind().equals(kind) && hold.holder().equals(kind) && hold.expiredBytes() > 0));
+                            hold -> hold.kind().equals(kind) && hold.holder().equals(name) && hold.expiredBytes() > 0));
         }
-        await(cluster.admin.deleteShareGroups(List.of(kind)).all());
-        eventually(() -> assertThat(startOffset(kind, 0)).isEqualTo(3));
+        await(cluster.admin.deleteShareGroups(List.of(name)).all());
+        eventually(() -> assertThat(startOffset(name, 0)).isEqualTo(endOffset));
     }
 
     @Test
@@ -223,6 +229,31 @@ class KeptRecordsOnNodesTest {
                 assertThat(replica.view().log().cleanEndOffset()).isOne();
             });
         }
+    }
+
+    @Test
+    void aDelayedJobIsHeldHoweverLargeItIsWhenDecompressed() {
+        cluster.createQueue("huge", List.of(1));
+        set(ConfigResource.Type.GROUP, "huge", "chronik.share.delay.enable", "true");
+        int size = BatchRecords.MAX_RECORD_BYTES + 1;
+        Map<String, Object> properties = Map.of(
+                "bootstrap.servers",
+                cluster.address,
+                "compression.type",
+                "zstd",
+                "max.request.size",
+                2 * size,
+                "buffer.memory",
+                2L * size);
+        try (var large = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+            await(large.send(new ProducerRecord<>("huge", 0, OLD_MS, "k", "x".repeat(size), List.of(dueInAnHour()))));
+        }
+
+        set(ConfigResource.Type.TOPIC, "huge", "retention.ms", "1");
+
+        awaitRetentionChecks();
+        assertThat(startOffset("huge", 0)).isZero();
+        assertHeldUntilTheGroupIsDeleted("huge", "delayed_jobs", 1);
     }
 
     @Test

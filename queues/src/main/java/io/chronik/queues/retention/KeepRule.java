@@ -6,6 +6,7 @@ import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.Record;
 
 /// Finds the holds that only the records themselves show. Pure.
@@ -14,6 +15,11 @@ sealed interface KeepRule {
     long fromOffset();
 
     Optional<Hold> holdOf(Record record);
+
+    /// The headers that can have a job's due time.
+    default List<String> dueHeaders() {
+        return List.of();
+    }
 
     /// Holds a delayed job that its group has not finished, also if the group has not read it yet.
     ///
@@ -24,6 +30,16 @@ sealed interface KeepRule {
             return header.isEmpty() && jobs.state().extension().schedules().isEmpty()
                     ? Long.MAX_VALUE
                     : jobs.state().startOffset();
+        }
+
+        @Override
+        public List<String> dueHeaders() {
+            return Stream.concat(
+                            Stream.of(header),
+                            jobs.state().extension().schedules().stream()
+                                    .map(schedule -> schedule.rule().header()))
+                    .distinct()
+                    .toList();
         }
 
         @Override

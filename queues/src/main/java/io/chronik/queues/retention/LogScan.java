@@ -8,6 +8,8 @@ import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.read.ReadResult;
 import io.chronik.replication.Partition;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -25,12 +27,15 @@ final class LogScan {
     private final Executor readers;
     private final Predicate<Record> visitor;
     private final long endOffset;
+    private final List<String> dueHeaders;
     private final CompletableFuture<Long> done = new CompletableFuture<>();
     private long offset;
     private long leftBytes;
 
     /// The scan ends after about `maxBytes`.
-    record Range(long fromOffset, long endOffset, long maxBytes) {}
+    ///
+    /// @param dueHeaders the only headers that are read of [LargeRecords], which come last in their batch
+    record Range(long fromOffset, long endOffset, long maxBytes, List<String> dueHeaders) {}
 
     private LogScan(Partition partition, Range range, Executor readers, Predicate<Record> visitor) {
         this.partition = partition;
@@ -38,6 +43,7 @@ final class LogScan {
         this.visitor = visitor;
         this.offset = range.fromOffset;
         this.endOffset = range.endOffset;
+        this.dueHeaders = range.dueHeaders;
         this.leftBytes = range.maxBytes;
     }
 
@@ -100,7 +106,12 @@ final class LogScan {
         Predicate<Record> inRange =
                 record -> record.offset() < fromOffset || record.offset() >= endOffset || visitor.test(record);
         for (RecordBatch batch : batches.batches()) {
-            if (batch.isValid() && !BatchRecords.forEach(batch, inRange, _ -> {})) return false;
+            batch.ensureValid(); // Another replica may have it intact.
+            List<Long> tooLarge = new ArrayList<>();
+            boolean goesOn = BatchRecords.forEach(batch, inRange, tooLarge::add);
+            if (!LargeRecords.withoutValues(batch, tooLarge, dueHeaders).stream()
+                            .allMatch(inRange)
+                    || !goesOn) return false;
             offset = batch.nextOffset();
         }
         if (offset == fromOffset) offset = endOffset; // Compaction has left nothing up to there.

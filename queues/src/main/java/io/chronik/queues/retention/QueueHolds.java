@@ -234,7 +234,10 @@ public final class QueueHolds implements HoldSource {
     private CompletableFuture<List<Hold>> scan(Search search, KeepRule rule) {
         List<Hold> found = new ArrayList<>();
         var range = new LogScan.Range(
-                Math.max(search.wanted.fromOffset(), rule.fromOffset()), search.wanted.endOffset(), search.maxBytes);
+                Math.max(search.wanted.fromOffset(), rule.fromOffset()),
+                search.wanted.endOffset(),
+                search.maxBytes,
+                rule.dueHeaders());
         return LogScan.run(search.partition, range, ports.readers, record -> {
                     Hold hold = rule.holdOf(record).orElse(null);
                     if (hold == null) return true;

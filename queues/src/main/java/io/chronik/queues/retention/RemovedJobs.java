@@ -50,15 +50,19 @@ final class RemovedJobs {
                 record -> rules.stream().anyMatch(rule -> rule.jobs().dueMs(record, rule.header()) > nowMs);
         long fromOffset = rules.stream().mapToLong(KeepRule::fromOffset).min().orElseThrow();
         long maxBytes = cause == HoldSource.Cause.COMPACTION ? Long.MAX_VALUE : MAX_COUNTED_BYTES;
+        List<String> headers = rules.stream()
+                .flatMap(rule -> rule.dueHeaders().stream())
+                .distinct()
+                .toList();
         CompletableFuture<Count> counted =
-                count(partition, new LogScan.Range(fromOffset, endOffset, maxBytes), isNotDue);
+                count(partition, new LogScan.Range(fromOffset, endOffset, maxBytes, headers), isNotDue);
         if (fromOffset < partition.view().log().startOffset()
                 && partition.view().remote().isServed())
             lane.after(STORE_PATIENCE_MS, () -> counted.completeExceptionally(Errors.REQUEST_TIMED_OUT.exception()));
         return counted.handle((before, failure) -> () -> {
             if (failure != null) onFailed(partition, failure);
             if (failure != null || before.records == 0) return;
-            var _ = count(partition, new LogScan.Range(fromOffset, before.endOffset, Long.MAX_VALUE), isNotDue)
+            var _ = count(partition, new LogScan.Range(fromOffset, before.endOffset, Long.MAX_VALUE, headers), isNotDue)
                     .whenComplete((after, failedAgain) -> {
                         if (failedAgain != null) onFailed(partition, failedAgain);
                         else

@@ -17,7 +17,7 @@ public final class RecordScan {
     public static final long NO_KEY = 0;
 
     /// Keys that agree in so many bytes count as one key.
-    private static final int HASHED_KEY_BYTES = 16 * 1024;
+    public static final int HASHED_KEY_BYTES = 16 * 1024;
 
     private final boolean readsKeys;
     private final List<ByteBuffer> headerNames;
@@ -82,10 +82,14 @@ public final class RecordScan {
 
     private long dueMs(long parsed, RecordReader reader, ByteBuffer batch) {
         if (parsed < 0) return parsed;
-        long timestampMs = BatchHeader.isLogAppendTime(batch, 0)
+        return DueTime.limit(DueTime.inMillis(parsed, forms), timestampMs(reader, batch), maxDelayMs);
+    }
+
+    /// Of the reader's current record.
+    public static long timestampMs(RecordReader reader, ByteBuffer batch) {
+        return BatchHeader.isLogAppendTime(batch, 0)
                 ? BatchHeader.maxTimestamp(batch, 0)
                 : BatchHeader.baseTimestamp(batch, 0) + reader.timestampDelta();
-        return DueTime.limit(DueTime.inMillis(parsed, forms), timestampMs, maxDelayMs);
     }
 
     /// FNV-1a with 64 bits. The hash is stored, so it must not change. Keys that collide share one order.
