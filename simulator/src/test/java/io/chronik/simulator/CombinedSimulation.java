@@ -18,6 +18,8 @@ public final class CombinedSimulation {
     private static final int FAULTS_MS = 2_000;
     private static final int TRASH_PERCENT = 30;
     private static final int RESTORE_AGAIN_MS = 150;
+    /// Long enough for a job to be uploaded and to leave the disk before it is due.
+    private static final int MAX_DELAY_MS = 3_500;
 
     private final Cluster cluster;
     private final long seed;
@@ -34,7 +36,7 @@ public final class CombinedSimulation {
         cluster = new Cluster(seed, Cluster.Kind.COMBINED);
         startOffsets = new long[cluster.topics().dataCount()];
         tiers = new SimulatedTiers(cluster, seed, true);
-        queue = new SimulatedQueue(cluster, seed, index -> startOffsets[index]);
+        queue = new SimulatedQueue(cluster, seed, index -> startOffsets[index], MAX_DELAY_MS);
         operator = new Operator(cluster);
         cluster.addReplicaListener(this::afterEvent);
     }

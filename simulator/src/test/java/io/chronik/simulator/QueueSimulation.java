@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /// Runs a share group under one seed and all of the cluster's faults, and then lets it finish every record.
 public final class QueueSimulation {
+    private static final int MAX_DELAY_MS = 1_200;
     private static final int FAULTS_MS = 2_500;
 
     /// The longest timeout is that of a dead letter's write.
@@ -38,7 +39,7 @@ public final class QueueSimulation {
 
     private static Result run(Cluster cluster, long seed) {
         Nemesis nemesis = new Nemesis(cluster, new SeededRandom(seed, "nemesis"));
-        SimulatedQueue queue = new SimulatedQueue(cluster, seed, cluster.oracle()::startOffset);
+        SimulatedQueue queue = new SimulatedQueue(cluster, seed, cluster.oracle()::startOffset, MAX_DELAY_MS);
         QueueOracle oracle = queue.oracle();
         cluster.trace("%s", cluster.faults());
         cluster.nodes().forEach(SimulatedNode::start);

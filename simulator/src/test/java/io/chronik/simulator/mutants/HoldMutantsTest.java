@@ -19,8 +19,19 @@ class HoldMutantsTest {
     private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 1_000);
 
     static List<Mutant> mutants() {
-        return List.of(mutant(
-                "retention ignores holds", "HoldKind", "isRetention || deleter == Deleter.COMPACTION", "false", 1L));
+        return List.of(
+                mutant(
+                        "retention ignores holds",
+                        "HoldKind",
+                        "isRetention || deleter == Deleter.COMPACTION",
+                        "false",
+                        1L),
+                mutant(
+                        "jobs in the store are not searched",
+                        "LogScan",
+                        "partition.view().whole()",
+                        "partition.view().log()",
+                        37L));
     }
 
     @ParameterizedTest

@@ -27,11 +27,13 @@ final class QueueWorkload implements Workload {
     private final VirtualTime time;
     private final SeededRandom chance;
     private final IntSupplier backlog;
+    private final int maxDelayMs;
     private final int keyCount;
     private final int keylessPercent;
     private final int delayedPercent;
 
-    QueueWorkload(VirtualTime time, SeededRandom chance, IntSupplier backlog) {
+    QueueWorkload(VirtualTime time, SeededRandom chance, IntSupplier backlog, int maxDelayMs) {
+        this.maxDelayMs = maxDelayMs;
         this.time = time;
         this.chance = chance;
         this.backlog = backlog;
@@ -63,7 +65,7 @@ final class QueueWorkload implements Workload {
         if (chance.percent(6)) return chance.pick(INVALID_DUE_TIMES);
         if (chance.percent(15)) return Long.toString(chance.between(0, nowMs));
         if (chance.percent(40)) return Long.toString((nowMs / DUE_STEP_MS + 1) * DUE_STEP_MS);
-        return Long.toString(nowMs + chance.between(0, chance.percent(90) ? 300 : 1_200));
+        return Long.toString(nowMs + chance.between(0, chance.percent(90) ? 300 : maxDelayMs));
     }
 
     private static Header header(String name, String value) {

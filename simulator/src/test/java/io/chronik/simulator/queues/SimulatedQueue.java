@@ -54,7 +54,7 @@ public final class SimulatedQueue {
     /// Before the nodes start.
     ///
     /// @param startOffsets the highest log start offset that a partition has had
-    public SimulatedQueue(Cluster cluster, long seed, IntToLongFunction startOffsets) {
+    public SimulatedQueue(Cluster cluster, long seed, IntToLongFunction startOffsets, int maxDelayMs) {
         this.cluster = cluster;
         this.seed = seed;
         this.chance = new SeededRandom(seed, "queue");
@@ -65,7 +65,8 @@ public final class SimulatedQueue {
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
         cluster.oracle().addListener(oracle::onCommitted);
         cluster.use(
-                new QueueWorkload(cluster.time(), new SeededRandom(seed, "records"), oracle::backlog), this::install);
+                new QueueWorkload(cluster.time(), new SeededRandom(seed, "records"), oracle::backlog, maxDelayMs),
+                this::install);
     }
 
     private Map<ApiKeys, ApiHandler> install(ClientApis.Context node) {
