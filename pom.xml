@@ -164,7 +164,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId><version>${tcnative.version}</version></dependency>
       <dependency>
         <groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${tcnative.version}</version><classifier>linux-x86_64</classifier>
-        <!-- Each of these would bring the libraries of all other platforms (ADR 0073). -->
+        <!-- Each of these would bring the libraries of all other platforms (docs/design/runtime.md). -->
         <exclusions>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
         </exclusions>
@@ -178,7 +178,7 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
-      <!-- The major version that Kafka's libraries need (ADR 0071). -->
+      <!-- The major version that Kafka's libraries need (docs/design/runtime.md). -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
       <dependency>
@@ -208,7 +208,7 @@
           <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <!-- Requests go through the JDK's HttpURLConnection (ADR 0100). -->
+      <!-- Requests go through the JDK's HttpURLConnection (docs/design/tiered-storage.md). -->
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws.version}</version>
         <exclusions>
@@ -311,7 +311,7 @@
                 </bannedDependencies>
                 <bannedDependencies>
                   <excludes><exclude>tools.jackson*</exclude></excludes>
-                  <message>Chronik ships Jackson 2 only (ADR 0071).</message>
+                  <message>Chronik ships Jackson 2 only (docs/design/runtime.md).</message>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints broken links between the project's pages and references to missing ADRs. Exits with 1 if there are any."""
+"""Prints broken links between pages, and references to missing design pages. Exits with 1 if there are any."""
 
 import re
 import subprocess
@@ -8,6 +8,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 BLOCK = re.compile(r"(?ms)^```.*?^```")
+# A numbered decision record is never found: the design is described by subject.
+DESIGN = re.compile(r"docs/design/[\w-]+\.md|ADRs? \d{4}")
 
 
 def anchors(page: Path) -> set[str]:
@@ -22,12 +24,11 @@ def is_there(page: Path, link: str) -> bool:
     return target.exists() and (not anchor or anchor in anchors(target))
 
 
-files = subprocess.check_output(["git", "ls-files", "*.md", "*.java", "*.sh"], cwd=ROOT, text=True).splitlines()
-decisions = {file.name[:4] for file in (ROOT / "docs/adr").glob("[0-9]*.md")}
+files = subprocess.check_output(["git", "grep", "-Il", ""], cwd=ROOT, text=True).splitlines()
 broken = []
 for file in filter(Path.exists, (ROOT / name for name in files)):
-    text = file.read_text()
-    broken += [(file, f"ADR {number}") for number in re.findall(r"ADRs? (\d{4})", text) if number not in decisions]
+    text = file.read_text(errors="replace")
+    broken += [(file, page) for page in DESIGN.findall(text) if not (ROOT / page).exists()]
     if file.suffix == ".md":
         links = re.findall(r"\]\(([^)\s]+)\)", re.sub(r"`[^`\n]+`", "", BLOCK.sub("", text)))
         broken += [(file, link) for link in links if "://" not in link and not is_there(file, link)]

@@ -138,7 +138,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Tells the AOT caches of two builds apart, whose jars have the same names and times (ADR 0013). -->
+            <!-- Tells the AOT caches of two builds apart, whose jars have the same names and times (docs/design/runtime.md). -->
             <id>build-id</id>
             <phase>package</phase>
             <goals><goal>exec</goal></goals>

@@ -26,7 +26,7 @@
       <resource><directory>../licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
     </resources>
     <plugins>
-      <!-- The node's libraries are nested in the jar, off the class path of the tests (ADR 0058). -->
+      <!-- The node's libraries are nested in the jar, off the class path of the tests (docs/design/runtime.md). -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

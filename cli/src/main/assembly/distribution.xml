@@ -13,7 +13,7 @@
   </dependencySets>
   <fileSets>
     <fileSet><directory>${project.basedir}/../licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode></fileSet>
-    <!-- The only modified library (ADR 0072). -->
+    <!-- The only modified library (docs/design/runtime.md). -->
     <fileSet><directory>${picocli.directory}</directory><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
   </fileSets>
   <files>

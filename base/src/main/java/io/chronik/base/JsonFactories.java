@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 
 /// The Jackson settings for all JSON that Chronik reads or writes. They decide the bytes of stored metadata, so use
-/// this class rather than Jackson's defaults (ADR 0071).
+/// this class rather than Jackson's defaults (`docs/design/runtime.md`).
 public final class JsonFactories {
     /// Some readers recurse once for each level.
     private static final int MAX_NESTING_DEPTH = 500;

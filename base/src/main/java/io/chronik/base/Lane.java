@@ -5,7 +5,8 @@ package io.chronik.base;
 /// its state only from events on it, so it needs no locks.
 ///
 /// An event never blocks, and never calls another component while its own state is half changed. In production, the
-/// thread that finds a lane idle runs its events (ADR 0003). The simulator runs all lanes in virtual time.
+/// thread that finds a lane idle runs its events (`docs/design/requests.md`). The simulator runs all lanes in
+/// virtual time.
 public interface Lane {
     /// Runs `event` after all earlier events. It may run on the calling thread before this method returns, unless
     /// the caller is itself an event of this lane. Never blocks.

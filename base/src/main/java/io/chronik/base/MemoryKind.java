@@ -1,7 +1,7 @@
 package io.chronik.base;
 
 /// The kinds of state that clients can add to a node's heap. Each has its own limit, a percentage of the smallest
-/// heap in the cluster, so that filling one does not block the others (ADR 0063).
+/// heap in the cluster, so that filling one does not block the others (`docs/design/requests.md`).
 public enum MemoryKind {
     TOPICS("topics", "topics and partitions", 30, "Delete topics"),
     CONFIGS("configs", "topic and group configs", 3, "Remove configs"),

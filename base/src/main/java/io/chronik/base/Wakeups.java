@@ -3,8 +3,8 @@ package io.chronik.base;
 import java.util.ArrayDeque;
 
 /// Postpones waking other threads until the calling thread has finished a batch of work, such as the requests of one
-/// socket read or the partitions of one group commit (ADR 0087). A thread that is woken in the middle of a batch finds
-/// only a part of it, and has to be woken again for the rest.
+/// socket read or the partitions of one group commit (`docs/design/requests.md`). A thread that is woken in
+/// the middle of a batch finds only a part of it, and has to be woken again for the rest.
 ///
 /// Code inside a batch must not wait for anything that one of its wake-ups would start.
 public final class Wakeups {

@@ -65,8 +65,8 @@ final class StartupOptimizations {
     }
 
     /// Every Kafka client registers its version with JMX, and starting JMX is slow. This installs a server that
-    /// ignores all calls. It is the only write to a private field of the JDK (ADR 0072), and needs the launcher to
-    /// open the package.
+    /// ignores all calls. It is the only write to a private field of the JDK (`docs/design/runtime.md`), and
+    /// needs the launcher to open the package.
     @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock under which the JDK sets that field.
     private static void withoutJmx() {
         try {

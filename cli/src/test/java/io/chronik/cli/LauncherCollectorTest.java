@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Starts the real JVM with the flags that the launcher chooses for a node (ADR 0090), without starting the node.
+/// Starts the real JVM with the flags that the launcher chooses for a node (`docs/design/runtime.md`),
+/// without starting the node.
 class LauncherCollectorTest {
     /// Its last arguments are `-cp JAR CLASS start`.
     private static final String JAVA = """

@@ -1,8 +1,8 @@
 /// The web console: a single-page application and the HTTP API under `/v1` that it is built on.
 ///
 /// The console is a Kafka client inside the node. It shares the `admin` module with the command line and acts in the
-/// name of its user, so the cluster's ACLs, quotas and audit log apply (ADR 0057). The JavaScript sources are this
-/// module's resources; [Assets] serves them. Start reading at [ConsoleFeature].
+/// name of its user, so the cluster's ACLs, quotas and audit log apply (`docs/design/features.md`). The
+/// JavaScript sources are this module's resources; [Assets] serves them. Start reading at [ConsoleFeature].
 @NullMarked
 package io.chronik.console;
 

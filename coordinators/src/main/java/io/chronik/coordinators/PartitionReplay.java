@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// left no batch that ends there, and the exact log end offset, even if the last batches are gone.
 ///
 /// An unreadable record (unknown, of a newer version, corrupt, or rejected by the state machine) is skipped.
-/// Otherwise it would fail every load and keep the whole partition unavailable (ADR 0043). Any other failure fails
-/// the load, which [LoadedPartitions] retries.
+/// Otherwise it would fail every load and keep the whole partition unavailable
+/// (`docs/design/coordinators.md`). Any other failure fails the load, which [LoadedPartitions] retries.
 final class PartitionReplay implements CoordinatorLoader<CoordinatorRecord> {
     /// Below the high watermark a commit now and then lets the state machine forget what it could go back to.
     private static final long COMMIT_INTERVAL_OFFSETS = 16_384;

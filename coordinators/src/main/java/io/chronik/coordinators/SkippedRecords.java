@@ -4,7 +4,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts the unreadable records that one load skipped (ADR 0043). It logs the first few, and the total at the end.
+/// Counts the unreadable records that one load skipped (`docs/design/coordinators.md`). It logs the first
+/// few, and the total at the end.
 final class SkippedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(SkippedRecords.class);
     private static final int LOGGED_COUNT = 5;

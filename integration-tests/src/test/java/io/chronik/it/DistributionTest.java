@@ -30,8 +30,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the launcher and the AOT caches (ADR 0013) on a copy of the packages' files in another directory.
-/// `packaging/test/release` tests the tar.gz, which comes without caches.
+/// Tests the launcher and the AOT caches (`docs/design/runtime.md`) on a copy of the packages' files in
+/// another directory. `packaging/test/release` tests the tar.gz, which comes without caches.
 @Tag("node")
 @Order(5) // It waits: others work meanwhile.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The Java runtime of the packages lacks nothing that a node or its operator would use in a JDK (ADR 0058).
+/// The Java runtime of the packages lacks nothing that a node or its operator would use in a JDK
+/// (`docs/design/runtime.md`).
 @Tag("node")
 class RuntimeTest {
     private static final Path RUNTIME = PACKAGED.resolve("runtime");

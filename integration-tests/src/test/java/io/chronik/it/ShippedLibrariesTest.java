@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The third-party jars of the distribution that Maven has built (ADR 0072, ADR 0073).
+/// The third-party jars of the distribution that Maven has built (`docs/design/runtime.md`).
 @Tag("node")
 class ShippedLibrariesTest {
     private final Path home = distribution();

@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// One append of batches from another cluster (ADR 0077). Offsets, timestamps and record bytes stay as they are.
-/// Each batch gets the local leader epoch and a [mirrored producer id][MirroredProducerIds], each abort marker is
-/// written anew with its transaction's first offset, and each offset gap is filled by a [GapBatch].
+/// One append of batches from another cluster (`docs/design/links.md`). Offsets, timestamps and record bytes
+/// stay as they are. Each batch gets the local leader epoch and a
+/// [mirrored producer id][MirroredProducerIds], each abort marker is written anew with its transaction's
+/// first offset, and each offset gap is filled by a [GapBatch].
 ///
 /// Batches without gaps or abort markers between them are patched in place and written together.
 final class MirrorAppend {

@@ -69,8 +69,8 @@ public interface PartitionLog extends AutoCloseable {
     FollowerAppend appendAsFollower(MemoryRecords records, long nowMs);
 
     /// Appends complete batches from another cluster as the leader, with their offsets and timestamps, and then
-    /// fills the log with empty batches up to `endOffset` (ADR 0077). The topic's limits, timestamp type and
-    /// compression do not apply. The batches are changed in place.
+    /// fills the log with empty batches up to `endOffset` (`docs/design/links.md`). The topic's limits,
+    /// timestamp type and compression do not apply. The batches are changed in place.
     ///
     /// It may append only some of the first batches: when it throws `LogFailure`, or at a gap of more than 2^37
     /// offsets. The caller continues from the log's end.

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Prepares and applies the repairs of one log, one segment at a time (ADR 0120). [CompactionSwap] makes the
-/// replacement crash-safe. Owned by the log's lane.
+/// Prepares and applies the repairs of one log, one segment at a time (`docs/design/log.md`).
+/// [CompactionSwap] makes the replacement crash-safe. Owned by the log's lane.
 final class RepairDriver {
     private final LogContext context;
     private final LogSegments segments;

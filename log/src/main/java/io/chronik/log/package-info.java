@@ -27,7 +27,7 @@
 /// Other modules need only this package, `config`, `read`, `disk`, the syncer's interfaces in `sync`, and the value
 /// types that these name. Other classes are public only because the log's own packages share them.
 ///
-/// Segments that are not on the local disk belong behind two types (ADR 0070):
+/// Segments that are not on the local disk belong behind two types (`docs/design/log.md`):
 /// [ReadResult][io.chronik.log.read.ReadResult] for reads that complete later, and
 /// [SegmentInfo][io.chronik.log.segment.SegmentInfo] for retention.
 @NullMarked

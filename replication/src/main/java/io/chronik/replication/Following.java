@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// ## Invariants
 ///
 /// - It fetches only when its whole log is durable. The leader takes the fetch offset as the acknowledgement of
-///   everything below it, so an acknowledgement survives a crash of this node (ADR 0005). This also applies to the
-///   first fetch, because the log may have unsynced records from an earlier role.
+///   everything below it, so an acknowledgement survives a crash of this node (`docs/design/metadata.md`).
+///   This also applies to the first fetch, because the log may have unsynced records from an earlier role.
 /// - At most one fetch is outstanding. A result with any other fetch id is dropped, because the log may have
 ///   changed since that fetch was sent.
 /// - Its high watermark never exceeds its own durable end offset.

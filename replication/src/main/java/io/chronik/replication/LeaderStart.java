@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A follower's check of its leader's log start offset (ADR 0125). What only the leader's retention has deleted is
-/// deleted here if it is in the object store, or if this node's clock and settings agree. Used on the lane.
+/// A follower's check of its leader's log start offset (`docs/design/retention.md`). What only the leader's
+/// retention has deleted is deleted here if it is in the object store, or if this node's clock and settings
+/// agree. Used on the lane.
 final class LeaderStart {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderStart.class);
     private static final int CHECKS_UNTIL_DISPUTE = 100;

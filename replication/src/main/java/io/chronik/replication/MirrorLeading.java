@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The part of the [Leading] role that writes for a link (ADR 0077): it appends the source's batches, follows the
-/// source's log start offset, and aborts the source's open transactions when the mirror is promoted. Runs on the
-/// partition's lane.
+/// The part of the [Leading] role that writes for a link (`docs/design/links.md`): it appends the source's
+/// batches, follows the source's log start offset, and aborts the source's open transactions when the mirror
+/// is promoted. Runs on the partition's lane.
 final class MirrorLeading {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorLeading.class);
     private static final long RETRY_MS = 1_000;

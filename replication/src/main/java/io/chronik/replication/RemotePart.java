@@ -7,7 +7,8 @@ import java.util.List;
 /// What the metadata says about a partition's copy in the object store. Immutable.
 ///
 /// If `isServed`, the copy is the older part of the log: `startOffset` is the log start offset, and everything in
-/// [startOffset, endOffset) is committed and readable there, whatever the replicas have (ADR 0099).
+/// [startOffset, endOffset) is committed and readable there, whatever the replicas have
+/// (`docs/design/tiered-storage.md`).
 ///
 /// @param version a part with a lower version is out of date
 /// @param mustLoad the leader has to download the copy before it leads

@@ -1,6 +1,6 @@
-/// Security as a feature of the server: SASL authentication, ACLs, the audit log and client quotas (ADR 0068). It
-/// relies on the server for TLS and for the authorization table, and on the metadata for users, ACLs, tokens and
-/// quotas.
+/// Security as a feature of the server: SASL authentication, ACLs, the audit log and client quotas
+/// (`docs/design/security.md`). It relies on the server for TLS and for the authorization table, and on the
+/// metadata for users, ACLs, tokens and quotas.
 ///
 /// Start at [SecurityFeature], which plugs into the node, and [SecurityServices], which connects the packages. A
 /// client's request passes them in this order:

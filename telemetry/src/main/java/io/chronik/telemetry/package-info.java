@@ -1,4 +1,5 @@
-/// Client metrics (KIP-714) and the list of a cluster's clients, as a feature of the server (ADR 0098).
+/// Client metrics (KIP-714) and the list of a cluster's clients, as a feature of the server
+/// (`docs/design/features.md`).
 ///
 /// | package | job |
 /// |---|---|

@@ -1,5 +1,5 @@
 /// Carries the schema registry's REST API over the Kafka protocol, so that the CLI and the console reach the
-/// registry with the address and the credentials that they already have (ADR 0075).
+/// registry with the address and the credentials that they already have (`docs/design/schema-registry.md`).
 ///
 /// Start reading at [RegistryConnection].
 @NullMarked

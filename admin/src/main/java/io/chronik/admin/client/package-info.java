@@ -1,4 +1,5 @@
-/// The request that lists a cluster's clients, and its response (ADR 0098). Start reading at [ClientQuery].
+/// The request that lists a cluster's clients, and its response (`docs/design/features.md`). Start reading at
+/// [ClientQuery].
 @NullMarked
 package io.chronik.admin.client;
 

@@ -1,5 +1,5 @@
 /// Requests that Kafka's protocol has no API for, defined as plain records and carried over the connection and the
-/// credentials that a client already has (ADR 0078).
+/// credentials that a client already has (`docs/design/features.md`).
 ///
 /// Start reading at [Extension], then [ExtensionClient].
 @NullMarked

@@ -1,4 +1,5 @@
-/// The protocol and client for managing cluster links, which the CLI and the console share (ADR 0078).
+/// The protocol and client for managing cluster links, which the CLI and the console share
+/// (`docs/design/links.md`).
 ///
 /// Start reading at [LinkClient].
 @NullMarked

@@ -1,4 +1,5 @@
-/// The requests about the trash of deleted topics, and their client (ADR 0081). Start reading at [TrashClient].
+/// The requests about the trash of deleted topics, and their client (`docs/design/retention.md`). Start
+/// reading at [TrashClient].
 @NullMarked
 package io.chronik.admin.trash;
 

@@ -26,7 +26,7 @@ import picocli.CommandLine;
 
 /// A build step that converts picocli's class files from the format of Java 5 to that of Java 8, without changing their
 /// behaviour. The JVM cannot create an AOT cache with the old format. This is the only third-party jar that the
-/// distribution modifies (ADR 0072).
+/// distribution modifies (`docs/design/runtime.md`).
 ///
 /// `PicocliJarUpgrader DIRECTORY` writes the converted jar into the directory, under its original name.
 final class PicocliJarUpgrader {

@@ -1,4 +1,5 @@
-/// The Kafka clients through which the console reaches the cluster in the name of each user (ADR 0057).
+/// The Kafka clients through which the console reaches the cluster in the name of each user
+/// (`docs/design/features.md`).
 ///
 /// Relies on the node's internal client configuration. Start reading at [ClientPool].
 @NullMarked

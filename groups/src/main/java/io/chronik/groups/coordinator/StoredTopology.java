@@ -16,7 +16,7 @@ import org.apache.kafka.coordinator.group.streams.StreamsTopology;
 /// The topology of a streams group as `__consumer_offsets` has it, with its description (KIP-1331).
 ///
 /// The description is a tagged field of Kafka's topology record, so it is replicated, compacted and deleted with the
-/// group, and other readers of the topic skip it (ADR 0097). Any thread.
+/// group, and other readers of the topic skip it (`docs/design/coordinators.md`). Any thread.
 ///
 ///     tag 30070: version int16 | TopologyDescription of StreamsGroupDescribeResponse at that version
 final class StoredTopology {

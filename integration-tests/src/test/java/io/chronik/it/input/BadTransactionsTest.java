@@ -243,7 +243,8 @@ class BadTransactionsTest {
                 .isEqualTo(Errors.TRANSACTION_COORDINATOR_FENCED);
     }
 
-    /// It would end the next transaction of a classic producer, on this partition alone (ADR 0056).
+    /// It would end the next transaction of a classic producer, on this partition alone
+    /// (`docs/design/coordinators.md`).
     @Test
     void anEndThatItsSenderHasGivenUpIsRefused() {
         assumeTrue(Nodes.shared().isChronik());

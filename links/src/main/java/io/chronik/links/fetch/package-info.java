@@ -1,4 +1,4 @@
-/// Fetches the mirror partitions that this node leads from their sources (ADR 0079).
+/// Fetches the mirror partitions that this node leads from their sources (`docs/design/links.md`).
 ///
 /// ```
 ///   MirrorFetchers ── one per link ──▶ LinkFetcher (a thread) ──▶ SourceSession ──▶ SourceLeaders   Metadata

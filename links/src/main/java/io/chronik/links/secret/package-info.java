@@ -1,4 +1,5 @@
-/// Keeps a link's client properties encrypted in the metadata, and their key outside it (ADR 0133).
+/// Keeps a link's client properties encrypted in the metadata, and their key outside it
+/// (`docs/design/links.md`).
 @NullMarked
 package io.chronik.links.secret;
 

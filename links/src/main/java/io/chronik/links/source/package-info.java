@@ -1,4 +1,4 @@
-/// The client of a link's source cluster (ADR 0079).
+/// The client of a link's source cluster (`docs/design/links.md`).
 ///
 /// [SourceConfig][io.chronik.links.source.SourceConfig] turns a link's properties into a Kafka client configuration
 /// that is safe to use inside a node. [SourceClient][io.chronik.links.source.SourceClient] sends raw requests, and

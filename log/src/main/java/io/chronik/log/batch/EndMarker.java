@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// partition.
 ///
 /// An abort marker also carries the transaction's first offset in a record header, which consumers ignore. A
-/// segment's transaction index can therefore be rebuilt from that segment alone (ADR 0047).
+/// segment's transaction index can therefore be rebuilt from that segment alone
+/// (`docs/design/coordinators.md`).
 ///
 /// @param timestampMs for its batch, or -1 for the time of the append. It is -1 in a marker that was read.
 public record EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts, long timestampMs) {

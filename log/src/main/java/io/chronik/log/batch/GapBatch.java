@@ -5,8 +5,8 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// An empty batch that stands for offsets at which a mirror's source has no batch (ADR 0077). It looks like a batch
-/// that compaction has emptied, which every consumer skips.
+/// An empty batch that stands for offsets at which a mirror's source has no batch (`docs/design/links.md`).
+/// It looks like a batch that compaction has emptied, which every consumer skips.
 public final class GapBatch {
     /// The most offsets that one batch can span, and one segment too.
     public static final long MAX_OFFSETS = Integer.MAX_VALUE;

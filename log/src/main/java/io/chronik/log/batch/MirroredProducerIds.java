@@ -1,7 +1,8 @@
 package io.chronik.log.batch;
 
-/// Maps the producer ids of another cluster into a range that no cluster allocates (ADR 0077). Both clusters count
-/// from 0, so a local producer would otherwise inherit the epoch, sequence numbers or transaction of a stranger.
+/// Maps the producer ids of another cluster into a range that no cluster allocates (`docs/design/links.md`).
+/// Both clusters count from 0, so a local producer would otherwise inherit the epoch, sequence numbers or
+/// transaction of a stranger.
 ///
 /// The source's producer 5 is stored as 8000000000000000005.
 public final class MirroredProducerIds {

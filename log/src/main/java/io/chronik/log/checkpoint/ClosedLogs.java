@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// The state of all logs of a data directory at the last clean shutdown. It is one file, so that a shutdown needs
-/// one write and one fsync instead of several per log (ADR 0018). Thread-safe.
+/// one write and one fsync instead of several per log (`docs/design/log.md`). Thread-safe.
 ///
 ///     version 1
 ///     log <topic uuid>-<partition> <lines>

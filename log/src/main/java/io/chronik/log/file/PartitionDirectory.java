@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The directory of one partition, named `<topic uuid>-<partition>` so that no user input becomes a path. The first
-/// write creates it, and the first fsync makes it durable (ADR 0007). That is safe because nothing is acknowledged
-/// before that fsync.
+/// write creates it, and the first fsync makes it durable (`docs/design/log.md`). That is safe because
+/// nothing is acknowledged before that fsync.
 public final class PartitionDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirectory.class);
 

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The file of an active segment, with its newest bytes in memory (ADR 0085). An append copies its bytes there, and
-/// the commit journal, consumers and followers read them from there. Callers see an ordinary [DiskFile].
+/// The file of an active segment, with its newest bytes in memory (`docs/design/log.md`). An append copies
+/// its bytes there, and the commit journal, consumers and followers read them from there. Callers see an
+/// ordinary [DiskFile].
 ///
 /// ## When the file is written
 ///

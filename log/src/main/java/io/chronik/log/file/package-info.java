@@ -4,8 +4,9 @@
 /// Start reading at [SegmentFile], a reference-counted file that [OpenFiles] opens and closes on demand.
 /// [PartitionDirectory] names the files and makes their directory entries durable.
 ///
-/// The newest bytes of a growing file are in its [Tail] (ADR 0085). [Tails] starts and ends them, [TailMemory] is
-/// their shared memory, [TailWriter] writes them to their files, and [TailActivity] decides what each may use.
+/// The newest bytes of a growing file are in its [Tail] (`docs/design/log.md`). [Tails] starts and ends them,
+/// [TailMemory] is their shared memory, [TailWriter] writes them to their files, and [TailActivity] decides
+/// what each may use.
 @NullMarked
 package io.chronik.log.file;
 

@@ -15,9 +15,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The first of the two phases of a client's append (ADR 0040). This phase parses and validates the client's bytes
-/// and does not change the log, so anything that it throws fails only this one append. The second phase, in the
-/// log, writes a validated batch and reads only its header, so anything thrown there is a failure of the log.
+/// The first of the two phases of a client's append (`docs/design/log.md`). This phase parses and validates
+/// the client's bytes and does not change the log, so anything that it throws fails only this one append. The
+/// second phase, in the log, writes a validated batch and reads only its header, so anything thrown there is
+/// a failure of the log.
 public final class ClientAppend {
     private static final Logger LOG = LoggerFactory.getLogger(ClientAppend.class);
 

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// How well the timestamps of a log are ordered, which lets a query stop reading after the last time that it wants.
-/// The time index cannot tell that: it has only maximums, and any later record may be older (ADR 0106).
+/// The time index cannot tell that: it has only maximums, and any later record may be older
+/// (`docs/design/queries.md`).
 ///
 /// It is a list of zones, which may have gaps between them. A zone grows to an eighth of the zones before it, so there
 /// are few of them, and a very late record affects only a small part of the log. Immutable.

@@ -6,7 +6,7 @@
 /// [TimeLookup] finds offsets by timestamp.
 ///
 /// A read returns a sealed [ReadResult]. Only a view that includes the object store returns its pending case, or throws
-/// [NotLoaded] (ADR 0102).
+/// [NotLoaded] (`docs/design/tiered-storage.md`).
 @NullMarked
 package io.chronik.log.read;
 

@@ -22,7 +22,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens and validates the segments of one log (ADR 0008). An instance is used once, on one thread.
+/// Opens and validates the segments of one log (`docs/design/log.md`). An instance is used once, on one
+/// thread.
 ///
 /// Data below the checkpoint's recovery point was durable, so it is accepted unread if the file sizes match, and is
 /// verified by every read. Every batch above the recovery point is checked now. Invalid bytes fall into two
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// between two files is therefore never the work of compaction. A missing file stays in the log as a damaged segment.
 ///
 /// Files are fsynced and dropped from the page cache before they are checked, so that recovery sees what is really
-/// on the disk (ADR 0036).
+/// on the disk (`docs/design/log.md`).
 final class SegmentRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
 
@@ -304,7 +305,7 @@ final class SegmentRecovery {
 
     /// Ensures that reads from `from` on return what is on the disk. After a failed fsync, the kernel marks the
     /// unwritten pages clean: they are readable but exist only in memory. So dirty pages are written first, and
-    /// then all pages are dropped (ADR 0036).
+    /// then all pages are dropped (`docs/design/log.md`).
     private void dropCachedPages(Disk.DiskFile file, int from) throws IOException {
         if (!foundDurable) file.sync();
         disk.dropCached(file.path(), from - from % CACHED_PIECE_BYTES, Long.MAX_VALUE);

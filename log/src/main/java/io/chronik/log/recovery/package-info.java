@@ -2,7 +2,7 @@
 /// `producer`, and on `cleaner` to complete an interrupted compaction.
 ///
 /// Start reading at [LogRecovery], which lists the steps. [SegmentRecovery] explains how a torn tail, which is
-/// truncated, is distinguished from damage, which is kept and reported (ADR 0008).
+/// truncated, is distinguished from damage, which is kept and reported (`docs/design/log.md`).
 @NullMarked
 package io.chronik.log.recovery;
 

@@ -1,7 +1,7 @@
 package io.chronik.log.segment;
 
 /// What is known about a segment without access to its files. Retention decides from this alone, so it works the
-/// same for a segment that is not on the local disk (ADR 0070).
+/// same for a segment that is not on the local disk (`docs/design/log.md`).
 public interface SegmentInfo {
     /// The offset after the segment's last batch.
     long nextOffset();

@@ -6,7 +6,7 @@
 /// [LogFiles] is the handle through which the higher packages reach one log's files.
 ///
 /// [SegmentInfo] is the part of a segment that needs no local file. A segment in an object store implements
-/// that interface and does not extend [Segment] (ADR 0070).
+/// that interface and does not extend [Segment] (`docs/design/log.md`).
 @NullMarked
 package io.chronik.log.segment;
 

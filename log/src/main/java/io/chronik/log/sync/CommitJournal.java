@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes small appends to many logs durable with one write and one fsync of a single file, `<data>/commit-journal`
-/// (ADR 0019). The bytes are in the logs' tails or in the page cache. The segment files are written and fsynced
-/// later, once for many group commits. After a crash in between, [JournalReplay] copies the bytes into the segment
-/// files before any log is opened.
+/// (`docs/design/log.md`). The bytes are in the logs' tails or in the page cache. The segment files are
+/// written and fsynced later, once for many group commits. After a crash in between, [JournalReplay] copies
+/// the bytes into the segment files before any log is opened.
 ///
 /// ## Layout
 ///

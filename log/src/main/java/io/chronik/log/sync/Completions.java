@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 
 /// Notifies the clients of a group commit. That runs each partition's lane, and the disk is idle meanwhile, so on a
-/// machine with many cores helper threads take slices of a large group (ADR 0090).
+/// machine with many cores helper threads take slices of a large group (`docs/design/requests.md`).
 final class Completions implements AutoCloseable {
     /// Fewer clients take less time than waking a thread for them.
     static final int MIN_SLICE = 64;

@@ -12,8 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The group commit loop of one data directory (ADR 0001). One thread takes all waiting clients, makes their tasks
-/// durable through a [SyncStrategy], and notifies them. Clients that request a sync meanwhile form the next group.
+/// The group commit loop of one data directory (`docs/design/log.md`). One thread takes all waiting clients,
+/// makes their tasks durable through a [SyncStrategy], and notifies them. Clients that request a sync
+/// meanwhile form the next group.
 ///
 /// ## Invariants
 ///

@@ -1,9 +1,9 @@
 package io.chronik.log.sync;
 
-/// Decides whether a group commit fsyncs each file or calls `syncfs` once (ADR 0015). `syncfs` is cheaper from two
-/// files on, unless other programs have a lot of dirty data on the same file system, because it waits for that too.
-/// After a `syncfs` that took much longer than its own files explain, it is avoided for a number of group commits
-/// that doubles each time. Runs on the syncer thread.
+/// Decides whether a group commit fsyncs each file or calls `syncfs` once (`docs/design/log.md`). `syncfs` is
+/// cheaper from two files on, unless other programs have a lot of dirty data on the same file system, because
+/// it waits for that too. After a `syncfs` that took much longer than its own files explain, it is avoided
+/// for a number of group commits that doubles each time. Runs on the syncer thread.
 final class SyncfsPolicy {
     static final int MIN_FILES = 2;
     private static final long TOLERATED_NS = 20_000_000;

@@ -4,9 +4,10 @@
 /// Start reading at [DiskSyncer] and its implementation, [GroupCommitSyncer]. Each group commit passes through a
 /// chain of [SyncStrategy] objects:
 ///
-/// - [JournaledSync] writes a small one to the [CommitJournal] (ADR 0019), which [JournalReplay] reads after a
-///   crash. [JournaledBytes] reads it for tools.
-/// - [AdaptiveSync] uses one `syncfs` for several files where that is reliable and faster (ADR 0015).
+/// - [JournaledSync] writes a small one to the [CommitJournal] (`docs/design/log.md`), which [JournalReplay]
+///   reads after a crash. [JournaledBytes] reads it for tools.
+/// - [AdaptiveSync] uses one `syncfs` for several files where that is reliable and faster
+///   (`docs/design/log.md`).
 /// - [ParallelSync] fsyncs each file.
 @NullMarked
 package io.chronik.log.sync;

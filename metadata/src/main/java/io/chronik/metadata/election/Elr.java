@@ -5,7 +5,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// The replicas outside a partition's ISR that have acknowledged every committed record (KIP-966). That stays
-/// true because a leader commits nothing while there are any (ADR 0117).
+/// true because a leader commits nothing while there are any (`docs/design/replication.md`).
 ///
 /// @param eligible the eligible leader replicas
 /// @param lastKnown those that have had an unclean start since, and may have lost records without noticing

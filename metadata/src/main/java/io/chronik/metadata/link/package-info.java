@@ -1,4 +1,4 @@
-/// Cluster links and mirror topics as the metadata holds them (ADR 0078).
+/// Cluster links and mirror topics as the metadata holds them (`docs/design/links.md`).
 ///
 /// Start reading at [LinksImage]. [MirrorState] has the states of a mirror topic, and [MirrorRules] what clients may
 /// not do to one.

@@ -1,4 +1,5 @@
-/// What the cluster's metadata remembers of its recoveries from a lost majority (ADR 0082).
+/// What the cluster's metadata remembers of its recoveries from a lost majority
+/// (`docs/design/membership.md`).
 @NullMarked
 package io.chronik.metadata.recovery;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// One share group's progress in one topic partition, on the partition's leader (ADR 0091).
+/// One share group's progress in one topic partition, on the partition's leader (`docs/design/queues.md`).
 ///
 /// One owner calls it, one event at a time, with the wall clock. It never calls back. After an event, the owner asks
 /// what to do next: [#nextWrite], [#takeDeadLetters], [#restoreOffset], [#canAcquire] and [#nextDeadlineMs].

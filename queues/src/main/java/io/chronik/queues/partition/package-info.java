@@ -1,6 +1,6 @@
 /// A share partition as a pure state machine: which records of one topic partition a share group has yet to
-/// process, who holds them, and what must be stored (ADRs 0091 and 0092). It does no I/O, and has no thread, clock or
-/// randomness. Start reading at [io.chronik.queues.partition.SharePartition].
+/// process, who holds them, and what must be stored (`docs/design/queues.md`). It does no I/O, and has no
+/// thread, clock or randomness. Start reading at [io.chronik.queues.partition.SharePartition].
 ///
 /// | Package | Contents |
 /// |---|---|

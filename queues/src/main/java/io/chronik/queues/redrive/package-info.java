@@ -1,4 +1,4 @@
-/// Returns dead letters to the one share group that failed (ADR 0095).
+/// Returns dead letters to the one share group that failed (`docs/design/queues.md`).
 ///
 /// The [Ledger] records for each dead letter whether it was returned, and whether the group has finished it since.
 /// It is stored in an internal topic ([LedgerStore]). [RedriveService] enters dead letters for clients. On the

@@ -1,5 +1,5 @@
-/// The holds of queues (ADR 0096): which jobs and dead letters retention and compaction must leave. Start at
-/// [io.chronik.queues.retention.QueueHolds].
+/// The holds of queues (`docs/design/retention.md`): which jobs and dead letters retention and compaction
+/// must leave. Start at [io.chronik.queues.retention.QueueHolds].
 @NullMarked
 package io.chronik.queues.retention;
 

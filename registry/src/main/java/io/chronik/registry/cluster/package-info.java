@@ -1,5 +1,5 @@
 /// The registry across nodes: its internal topic, the leader that decides all changes, and the requests with which
-/// other nodes reach that leader (ADR 0075).
+/// other nodes reach that leader (`docs/design/schema-registry.md`).
 ///
 /// [LeaderClient] is what any node calls. On the leader, [RegistryWriter] decides changes and [LeaderEpoch] reads,
 /// appends and confirms the leadership. [PeerHandler] serves other nodes. Start reading at [LeaderClient].

@@ -1,4 +1,5 @@
-/// Validates produced records against the schema registry before they are appended (ADR 0076).
+/// Validates produced records against the schema registry before they are appended
+/// (`docs/design/schema-registry.md`).
 ///
 /// [SchemaValidation] finds the [TopicValidator] of a topic. That decides on which thread a batch is checked, waits
 /// for the registry if necessary, and reports the result. [BatchScan] reads the records, and [FieldCheck] decides

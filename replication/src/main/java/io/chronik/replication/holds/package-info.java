@@ -1,5 +1,5 @@
-/// The one decision about what may be deleted (ADR 0126). Start at [io.chronik.replication.holds.HoldPolicy].
-/// It uses no I/O, clock or thread.
+/// The one decision about what may be deleted (`docs/design/retention.md`). Start at
+/// [io.chronik.replication.holds.HoldPolicy]. It uses no I/O, clock or thread.
 @NullMarked
 package io.chronik.replication.holds;
 

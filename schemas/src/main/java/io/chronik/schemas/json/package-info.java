@@ -3,8 +3,8 @@
 /// Start reading at [JsonSchemas][io.chronik.schemas.json.JsonSchemas]. `SchemaLinker` turns a document and its
 /// references into a graph of `Subschema`s that uses the keywords of draft 2020-12 only. Everything else works on
 /// that graph: `SchemaComparison` decides compatibility, and `GraphValidator` runs networknt's validator. The
-/// library never sees a URI, so it cannot fetch one. A `WorkBudget` bounds each validation and each comparison (ADR
-/// 0074).
+/// library never sees a URI, so it cannot fetch one. A `WorkBudget` bounds each validation and each
+/// comparison (`docs/design/schema-registry.md`).
 @NullMarked
 package io.chronik.schemas.json;
 

@@ -1,4 +1,4 @@
-/// Keeps a Lucene index for each assigned topic, behind the log (ADR 0112). Start with
+/// Keeps a Lucene index for each assigned topic, behind the log (`docs/design/queries.md`). Start with
 /// [io.chronik.search.index.Indexes].
 @NullMarked
 package io.chronik.search.index;

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
-/// Chooses the nodes that keep a topic's index, by rendezvous hashing (ADR 0113). All nodes compute the same result
-/// from the metadata, and a node that joins or leaves moves only its own copies.
+/// Chooses the nodes that keep a topic's index, by rendezvous hashing (`docs/design/queries.md`). All nodes
+/// compute the same result from the metadata, and a node that joins or leaves moves only its own copies.
 final class IndexPlacement {
     private IndexPlacement() {}
 

@@ -34,7 +34,7 @@ import org.apache.lucene.util.QueryBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares with a plain Lucene index of the paragraphs of the project's decision records.
+/// Compares with a plain Lucene index of the paragraphs of the project's design pages.
 class RankingTest {
     @ParameterizedTest
     @ValueSource(strings = {"standard", "english"})
@@ -97,7 +97,7 @@ class RankingTest {
     private static List<String> paragraphs() throws IOException {
         Path docs = Path.of(Files.isDirectory(Path.of("docs")) ? "docs" : "../docs");
         List<String> paragraphs = new ArrayList<>();
-        try (Stream<Path> files = Files.list(docs.resolve("adr"))) {
+        try (Stream<Path> files = Files.list(docs.resolve("design"))) {
             for (Path file : files.sorted().toList())
                 paragraphs.addAll(List.of(Files.readString(file).split("\n\n")));
         }

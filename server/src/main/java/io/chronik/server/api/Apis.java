@@ -14,7 +14,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /// not registered is not advertised, and a request for it closes the connection. Immutable.
 ///
 /// This class, not the library, decides which APIs belong to which kind of listener. The APIs between nodes are
-/// served only on the internal listener. The node's own internal clients (ADR 0057) get the client APIs there.
+/// served only on the internal listener. The node's own internal clients (`docs/design/features.md`) get the
+/// client APIs there.
 public final class Apis implements RequestHandler {
     /// Versions `[min, max]` as advertised.
     public record Range(short min, short max) {}

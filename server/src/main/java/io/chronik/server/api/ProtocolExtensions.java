@@ -4,7 +4,7 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// Requests that Kafka's protocol has no API for. Each travels as a tagged field of DescribeCluster, so ApiVersions
-/// stays as Kafka's, and a broker that does not know the tag responds without it (ADR 0075).
+/// stays as Kafka's, and a broker that does not know the tag responds without it (`docs/design/features.md`).
 ///
 /// @param byTag the handlers, by the tag of their field
 public record ProtocolExtensions(Map<Integer, ApiHandler> byTag) {

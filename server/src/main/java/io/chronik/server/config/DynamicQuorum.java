@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// A node's part in bootstrapping a cluster from `controller.quorum.bootstrap.servers` (KIP-853, ADR 0061).
+/// A node's part in bootstrapping a cluster from `controller.quorum.bootstrap.servers` (KIP-853,
+/// `docs/design/membership.md`).
 ///
 /// @param listId the same number on all nodes that have the same list
 /// @param ownAddress this node's entry in the list, where the configuration alone shows that it has one

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Keeps this node's transaction coordinators from deciding commits, so that a backup can find offsets at which no
-/// transaction is committed in part (ADR 0128). Records and aborts go on. Any thread.
+/// transaction is committed in part (`docs/design/backup.md`). Records and aborts go on. Any thread.
 public interface CommitPause {
     /// The state of one partition of `__transaction_state`.
     ///

@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /// The metadata version that an internal topic needs. The first transactional request raises the cluster to the
 /// version for transactions, as clients of earlier releases expect. Only an operator raises it further, because that
-/// rules out a rollback (ADR 0083). Any thread.
+/// rules out a rollback (`docs/design/metadata.md`). Any thread.
 record RequiredMetadataVersion(MetadataService metadata, short level, String topic) {
     private static final int TIMEOUT_MS = 15_000;
 

@@ -1,5 +1,5 @@
 /// What a node tells the controller so that it elects no replica that has lost records: whether its last
-/// shutdown was clean, and how its logs end where a partition has no leader (ADR 0117).
+/// shutdown was clean, and how its logs end where a partition has no leader (`docs/design/replication.md`).
 @NullMarked
 package io.chronik.server.election;
 

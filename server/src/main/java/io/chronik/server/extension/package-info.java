@@ -1,5 +1,6 @@
-/// The node's side of protocol extensions that are defined as records (ADR 0078). An [ExtensionService] serves one to
-/// clients, authorized and audited. A [ControllerDecision] changes the metadata, from any node.
+/// The node's side of protocol extensions that are defined as records (`docs/design/features.md`). An
+/// [ExtensionService] serves one to clients, authorized and audited. A [ControllerDecision] changes the
+/// metadata, from any node.
 ///
 /// Start reading at [Extensions].
 @NullMarked

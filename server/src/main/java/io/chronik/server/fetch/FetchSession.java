@@ -9,9 +9,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.jspecify.annotations.Nullable;
 
-/// The partitions that a consumer reads, subscribed to their replicas from one fetch to the next (ADR 0086). With an
-/// id it is an incremental fetch session (KIP-227). Without one, it belongs to a connection whose client sends only
-/// full requests.
+/// The partitions that a consumer reads, subscribed to their replicas from one fetch to the next
+/// (`docs/design/requests.md`). With an id it is an incremental fetch session (KIP-227). Without one, it
+/// belongs to a connection whose client sends only full requests.
 ///
 /// Its requests can come from different connections and end on a disk reader, so the methods are synchronized. None
 /// of them blocks.

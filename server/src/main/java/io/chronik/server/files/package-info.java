@@ -1,4 +1,4 @@
-/// What the owners of the node's own files share when they repair one (ADR 0124).
+/// What the owners of the node's own files share when they repair one (`docs/design/metadata.md`).
 @NullMarked
 package io.chronik.server.files;
 

@@ -1,5 +1,6 @@
-/// How a node finds out that it cannot do its work (ADR 0122). [SelfCheck] runs the [DiskMonitor] and the
-/// [LinkMonitor], and reports their findings to the controller, which compares the nodes and decides.
+/// How a node finds out that it cannot do its work (`docs/design/replication.md`). [SelfCheck] runs the
+/// [DiskMonitor] and the [LinkMonitor], and reports their findings to the controller, which compares the
+/// nodes and decides.
 @NullMarked
 package io.chronik.server.handover;
 

@@ -1,5 +1,5 @@
-/// The registry in which features say what they still need, and which deleters ask first (ADR 0126). Start at
-/// [io.chronik.server.holds.Holds].
+/// The registry in which features say what they still need, and which deleters ask first
+/// (`docs/design/retention.md`). Start at [io.chronik.server.holds.Holds].
 @NullMarked
 package io.chronik.server.holds;
 

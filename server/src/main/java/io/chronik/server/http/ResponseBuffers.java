@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Holds responses until their clients have read them, so that a slow client neither keeps a handler's resources nor
 /// uses an unbounded part of the heap. Responses share a part of the heap, and what does not fit there goes to
-/// temporary files (ADR 0066). Thread-safe.
+/// temporary files (`docs/design/features.md`). Thread-safe.
 public final class ResponseBuffers {
     private static final int BLOCK_BYTES = 16 << 10;
     private static final int HEAP_SHARE = 16;

@@ -212,13 +212,14 @@ public final class Route {
         }
 
         /// Also serves the route below any path prefix that a proxy adds, and with a trailing slash. Only for probes
-        /// and metrics: a proxy that publishes one path would otherwise publish the route too (ADR 0066).
+        /// and metrics: a proxy that publishes one path would otherwise publish the route too
+        /// (`docs/design/features.md`).
         public Builder allowAnyPrefix() {
             allowsAnyPrefix = true;
             return this;
         }
 
-        /// Skips the `Host` check of [AccessLevel#MONITORING] (ADR 0046).
+        /// Skips the `Host` check of [AccessLevel#MONITORING] (`docs/design/features.md`).
         public Builder allowAnyHost() {
             allowsAnyHost = true;
             return this;

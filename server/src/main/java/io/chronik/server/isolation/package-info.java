@@ -1,5 +1,6 @@
-/// Keeps the failures of an optional feature away from its node (ADR 0067). It depends on no other part of the server
-/// but logging, so that every part that calls a feature can use its [io.chronik.server.isolation.FeatureGuard].
+/// Keeps the failures of an optional feature away from its node (`docs/design/features.md`). It depends on no
+/// other part of the server but logging, so that every part that calls a feature can use its
+/// [io.chronik.server.isolation.FeatureGuard].
 @NullMarked
 package io.chronik.server.isolation;
 

@@ -1,7 +1,7 @@
 package io.chronik.server.lane;
 
-/// The sizes of the thread pools that grow with the machine (ADR 0090). A pool starts a thread only when it has work
-/// for it.
+/// The sizes of the thread pools that grow with the machine (`docs/design/requests.md`). A pool starts a
+/// thread only when it has work for it.
 ///
 /// @param cores the CPUs that the process may use, which respects a container's limit
 public record ThreadCounts(int cores, long heapBytes) {

@@ -1,5 +1,6 @@
 /// Distinguishes a slow machine from a failed peer. Failure-detection timeouts run on a [LoadAwareClock], which
-/// skips this process's own pauses and runs slower while the machine is overloaded (ADR 0064).
+/// skips this process's own pauses and runs slower while the machine is overloaded
+/// (`docs/design/replication.md`).
 ///
 /// Start reading at [LoadMonitor].
 @NullMarked

@@ -19,7 +19,7 @@ import org.apache.kafka.common.Uuid;
 ///
 /// The node joins the cluster of any listed node. Otherwise the candidate with the lowest id bootstraps one, once
 /// every listed node has responded that it has none and all candidates have the same list. All candidates then see
-/// the same nodes and agree on the lowest, so no second cluster can start (ADR 0061).
+/// the same nodes and agree on the lowest, so no second cluster can start (`docs/design/membership.md`).
 ///
 /// @param addresses the list, without the entry that is known to be this node's
 public record DynamicBootstrap(int self, Uuid directoryId, DynamicQuorum quorum, List<HostPort> addresses)

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Divides the memory of a container among a node and its child processes (ADR 0116). Sizes are resident memory
-/// without mapped files, which the kernel can reclaim. Pure.
+/// Divides the memory of a container among a node and its child processes (`docs/design/queries.md`). Sizes
+/// are resident memory without mapped files, which the kernel can reclaim. Pure.
 ///
 /// @param heapBytes the node's maximum heap, which includes the caches of indexes and of tiered storage
 /// @param bufferBytes the node's pools outside the heap: the tails of the logs, and requests in progress

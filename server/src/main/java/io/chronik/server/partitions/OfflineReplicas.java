@@ -30,14 +30,14 @@ import org.slf4j.event.Level;
 /// The replicas of this node that are offline because their data is lost or their log cannot be opened.
 ///
 /// A *lost* replica must not restart empty while the metadata lists it as leader or ISR member, or it could be
-/// elected and lose committed records (ADR 0034). It is reported to the controller, and stays closed until the
-/// metadata no longer relies on it. Its remaining files stay in place until then, so that a restart detects the
-/// loss again. Then it opens with what it has, and catches up. Damage inside a log is repaired in place, and
-/// takes no replica offline.
+/// elected and lose committed records (`docs/design/replication.md`). It is reported to the controller, and
+/// stays closed until the metadata no longer relies on it. Its remaining files stay in place until then, so
+/// that a restart detects the loss again. Then it opens with what it has, and catches up. Damage inside a log
+/// is repaired in place, and takes no replica offline.
 ///
 /// An *unreadable* replica may be intact, and its disk may recover. It leaves the ISR unless it is the last member,
-/// and opening it is retried (ADR 0037). Only lasting I/O errors get it quarantined and copied again, and only
-/// while all other replicas are in sync.
+/// and opening it is retried (`docs/design/replication.md`). Only lasting I/O errors get it quarantined and
+/// copied again, and only while all other replicas are in sync.
 ///
 /// Thread-safe. Slow work runs as a step of the [PartitionRegistry].
 final class OfflineReplicas {

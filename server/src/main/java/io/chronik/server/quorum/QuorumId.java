@@ -5,7 +5,7 @@ import org.apache.kafka.common.Uuid;
 /// Identifies a cluster between its nodes. Until the cluster is recovered from a lost majority, its text is just the
 /// cluster id. Each recovery changes it, while clients go on seeing the same cluster id. Nodes send the text wherever
 /// the protocol has a cluster id, so a node from before a recovery is rejected like one of another cluster, whichever
-/// release it runs (ADR 0082).
+/// release it runs (`docs/design/membership.md`).
 ///
 /// @param generation how often the cluster has been recovered
 /// @param recoveryId tells apart two recoveries from the same generation

@@ -1,4 +1,5 @@
-/// Recovery from a lost majority (ADR 0082), which runs on the data directories of stopped nodes.
+/// Recovery from a lost majority (`docs/design/membership.md`), which runs on the data directories of stopped
+/// nodes.
 ///
 /// Start reading at [ClusterRecovery], which inspects the directories ([SurvivorDirectory], [SurvivorChecks],
 /// [LiveNodes]) and orders the steps. [LogSurvey] describes the logs to the planner in `metadata`, and [LogRepair]

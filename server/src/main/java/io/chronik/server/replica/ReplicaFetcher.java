@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///
 /// The records of a response join one group commit, and the next request acknowledges them all. Until then no request
-/// waits at the leader, which collects the next response meanwhile (ADR 0088).
+/// waits at the leader, which collects the next response meanwhile (`docs/design/replication.md`).
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final int FIRST_PAUSE_MS = 20;

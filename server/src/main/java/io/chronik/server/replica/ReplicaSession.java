@@ -21,8 +21,8 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// The leader's side of one follower node's fetch session (ADR 0028). It holds the follower's pending fetch for
-/// each partition, and the request that waits for one of them to become ready.
+/// The leader's side of one follower node's fetch session (`docs/design/replication.md`). It holds the
+/// follower's pending fetch for each partition, and the request that waits for one of them to become ready.
 ///
 /// ## Threads
 ///

@@ -6,7 +6,7 @@
 ///   catching up.
 ///
 /// The wire format is Fetch with sessions (KIP-227), with three differences that apply only between Chronik nodes
-/// (ADR 0028):
+/// (`docs/design/replication.md`):
 ///
 /// - A partition that a request names gets one response: records, an error, or a new high watermark. It is not sent
 ///   again until a later request names it, and that request's fetch offset says what is durable on the follower.

@@ -22,7 +22,8 @@ final class SentinelLaunch {
             "-XX:CompileThresholdScaling=4",
             "--enable-native-access=ALL-UNNAMED");
 
-    /// The system property with the path of the launcher's class archive for the sentinel (ADR 0013).
+    /// The system property with the path of the launcher's class archive for the sentinel
+    /// (`docs/design/runtime.md`).
     private static final String ARCHIVE = "chronik.sentinel.archive";
 
     /// These variables add JVM flags that are meant for the node, such as an agent that binds a port.

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// happens to the sentinel.
 ///
 /// A response proves only that this process's threads run. A node that runs but is partitioned or slow closes its
-/// client connections itself (ADR 0031).
+/// client connections itself (`docs/design/replication.md`).
 public final class SentinelProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SentinelProcess.class);
     private static final long END_MS = 1_000;

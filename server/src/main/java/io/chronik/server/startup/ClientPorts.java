@@ -13,8 +13,8 @@ import java.util.Map;
 /// Binds the ports of the client listeners, normally when the node is ready to serve.
 ///
 /// When the whole cluster restarts, clients have no other node to turn to, and one that is refused backs off for up
-/// to a second. So the ports can be [bound early][#bindEarly], and connections then wait in the backlog (ADR 0089).
-/// Used by the thread that starts the node, apart from the timer.
+/// to a second. So the ports can be [bound early][#bindEarly], and connections then wait in the backlog
+/// (`docs/design/replication.md`). Used by the thread that starts the node, apart from the timer.
 public final class ClientPorts implements AutoCloseable {
     /// A node that does not serve by then may be cut off from a working cluster, and must not keep clients waiting.
     static final long MAX_EARLY_MS = 3_000;

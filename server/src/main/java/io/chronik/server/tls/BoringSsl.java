@@ -9,7 +9,7 @@ import java.util.Properties;
 import java.util.Set;
 
 /// What BoringSSL can do. It is the faster engine, and is used only where it does exactly what the configuration says
-/// (ADR 0050).
+/// (`docs/design/security.md`).
 final class BoringSsl {
     /// BoringSSL always offers all of these.
     private static final Set<String> TLS_13_SUITES =

@@ -1,6 +1,6 @@
-/// A node's part in the trash for deleted topics (ADR 0081): it serves the clients' requests, purges what is due, and
-/// ends the transactions that a deletion interrupted. The decisions are in the `metadata` module, and the files are
-/// handled by the partition registry.
+/// A node's part in the trash for deleted topics (`docs/design/retention.md`): it serves the clients'
+/// requests, purges what is due, and ends the transactions that a deletion interrupted. The decisions are in
+/// the `metadata` module, and the files are handled by the partition registry.
 ///
 /// Start reading at [NodeTrash].
 @NullMarked

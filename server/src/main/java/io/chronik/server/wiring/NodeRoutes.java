@@ -27,7 +27,8 @@ record NodeRoutes(
     private record MetadataDigest(long appliedIndex, String digest) {}
 
     /// If other machines can reach the port, scrapers may use any host name. Otherwise the `Host` check keeps web
-    /// pages in a local browser from reading the topic and group names in the metrics (ADR 0046).
+    /// pages in a local browser from reading the topic and group names in the metrics
+    /// (`docs/design/features.md`).
     List<Route> routes(boolean isReachableFromOtherMachines) {
         Route.Builder scrape =
                 get("/metrics", AccessLevel.MONITORING, "Returns all metrics in Prometheus text format.");

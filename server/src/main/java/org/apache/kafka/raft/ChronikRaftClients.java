@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 
-/// Chronik's only class in a package of Kafka: the Raft client's public constructor fixes the wait of a fetch at
+/// In a package of Kafka, because the Raft client's public constructor fixes the wait of a fetch at
 /// 500 ms, its dice and its queue, and only its package knows whether a node votes.
 public final class ChronikRaftClients {
     private static final VarHandle CONTROL_RECORDS = controlRecords();

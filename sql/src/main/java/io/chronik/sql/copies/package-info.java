@@ -1,4 +1,4 @@
-/// Parquet copies of topics (ADR 0109).
+/// Parquet copies of topics (`docs/design/queries.md`).
 ///
 /// | package | runs in | job |
 /// |---|---|---|

@@ -1,4 +1,5 @@
-/// Runs one query over topics in a DuckDB database of its own (ADR 0107). Only child processes load this package.
+/// Runs one query over topics in a DuckDB database of its own (`docs/design/queries.md`). Only child
+/// processes load this package.
 @NullMarked
 package io.chronik.sql.engine;
 

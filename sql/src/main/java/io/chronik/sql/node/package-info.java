@@ -1,5 +1,5 @@
 /// Runs the queries of a node in a pool of child processes, with their authorization, deadlines and audit log
-/// (ADR 0110). Start at [io.chronik.sql.node.NodeQueries].
+/// (`docs/design/queries.md`). Start at [io.chronik.sql.node.NodeQueries].
 @NullMarked
 package io.chronik.sql.node;
 

@@ -26,7 +26,8 @@ public record PostgresConfig(
 
     private static final String ALLOW = "chronik.insecure.listener.allow";
 
-    /// @throws ConfigProblem if the address is malformed, or exposes an unsecured port (ADR 0010)
+    /// @throws ConfigProblem if the address is malformed, or exposes an unsecured port
+    ///     (`docs/design/security.md`)
     public static PostgresConfig of(NodeConfig config) {
         NodeSettings settings = config.settings();
         String text = settings.text(LISTENER).orElse("");

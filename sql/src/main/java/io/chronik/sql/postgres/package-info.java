@@ -1,5 +1,6 @@
-/// The read-only PostgreSQL port (ADR 0111). This package accepts connections and authenticates their clients;
-/// start at [io.chronik.sql.postgres.PostgresPort]. No class of it is loaded while the port is off.
+/// The read-only PostgreSQL port (`docs/design/queries.md`). This package accepts connections and
+/// authenticates their clients; start at [io.chronik.sql.postgres.PostgresPort]. No class of it is loaded
+/// while the port is off.
 @NullMarked
 package io.chronik.sql.postgres;
 

@@ -1,5 +1,5 @@
 /// The node's side of the child processes that run DuckDB: their native library, JVM, memory limit and temporary
-/// files (ADR 0110).
+/// files (`docs/design/queries.md`).
 @NullMarked
 package io.chronik.sql.process;
 

@@ -1,4 +1,5 @@
-/// Tells a query which offsets it can skip for a condition on time (ADR 0106). Runs in the node.
+/// Tells a query which offsets it can skip for a condition on time (`docs/design/queries.md`). Runs in the
+/// node.
 @NullMarked
 package io.chronik.sql.time;
 

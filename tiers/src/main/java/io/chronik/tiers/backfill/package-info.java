@@ -1,4 +1,5 @@
-/// Returns the records of restored, untiered partitions from the object store to the disks (ADR 0132).
+/// Returns the records of restored, untiered partitions from the object store to the disks
+/// (`docs/design/backup.md`).
 @NullMarked
 package io.chronik.tiers.backfill;
 

@@ -40,7 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Copies the partitions that a node leads to the object store, and maintains their remote logs (ADR 0101).
+/// Copies the partitions that a node leads to the object store, and maintains their remote logs
+/// (`docs/design/tiered-storage.md`).
 ///
 /// All state is owned by one lane. The public methods may be called on any thread, and none blocks. The queues hold at
 /// most one entry for each partition.

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// The high watermarks at which a leader's copy must end once, for the cuts of the backup (ADR 0128). A mark that
-/// can no longer be met is dropped, and the controller takes another cut. Owned by the copier's lane.
+/// The high watermarks at which a leader's copy must end once, for the cuts of the backup
+/// (`docs/design/backup.md`). A mark that can no longer be met is dropped, and the controller takes another
+/// cut. Owned by the copier's lane.
 final class CutMarks {
     private record Pending(CutMark mark, Goal goal) {}
 

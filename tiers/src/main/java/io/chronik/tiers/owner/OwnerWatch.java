@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds out whether the cluster that owns a store is alive, by waiting for it to write (ADR 0130). An owner counts as
-/// gone after a silence, which may have begun before the watch. Both ends of that part are read from the store's
-/// clock, so no two clocks are compared. Blocks, and throws `StoreFailure`.
+/// Finds out whether the cluster that owns a store is alive, by waiting for it to write
+/// (`docs/design/backup.md`). An owner counts as gone after a silence, which may have begun before the watch.
+/// Both ends of that part are read from the store's clock, so no two clocks are compared. Blocks, and throws
+/// `StoreFailure`.
 public final class OwnerWatch {
     static final String BACKUPS = "backups/";
 

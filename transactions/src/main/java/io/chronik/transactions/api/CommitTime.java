@@ -7,7 +7,8 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// The timestamp that all commit markers of one transaction share, as a tagged field of WriteTxnMarkers. Before
-/// transaction version 2, nothing else tells a restore to a time which markers belong together (ADR 0129).
+/// transaction version 2, nothing else tells a restore to a time which markers belong together
+/// (`docs/design/backup.md`).
 final class CommitTime {
     private static final int TAG = 30_171;
     private static final long NONE = -1;

@@ -5,8 +5,8 @@ import java.util.SequencedMap;
 import org.apache.kafka.common.TopicPartition;
 
 /// Detects a marker that may have been overtaken by its own retry, and would then end the producer's next
-/// transaction (ADR 0056). The retry either went to the leader of another epoch, or arrived here with a newer
-/// [MarkerStamp]. Any thread.
+/// transaction (`docs/design/coordinators.md`). The retry either went to the leader of another epoch, or
+/// arrived here with a newer [MarkerStamp]. Any thread.
 final class LateMarkers {
     /// Processes; that which has been silent for longest is forgotten first.
     private static final int MOST = 1_000;

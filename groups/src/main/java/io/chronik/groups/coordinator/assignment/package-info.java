@@ -1,4 +1,4 @@
-/// The assignment of partitions to the members of share groups (ADR 0127).
+/// The assignment of partitions to the members of share groups (`docs/design/queues.md`).
 @NullMarked
 package io.chronik.groups.coordinator.assignment;
 

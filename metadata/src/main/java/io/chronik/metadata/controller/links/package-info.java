@@ -1,4 +1,5 @@
-/// The controller's decisions about cluster links (ADR 0078). What they need to know about a source is an argument.
+/// The controller's decisions about cluster links (`docs/design/links.md`). What they need to know about a
+/// source is an argument.
 ///
 /// [LinkDefinitions] and [MirrorTransitions] decide an operator's requests. [MirrorTopics], [AclSync] and [QuotaSync]
 /// make this cluster follow the source; repeating one of them with the same input yields no commands.

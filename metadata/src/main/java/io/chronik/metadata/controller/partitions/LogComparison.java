@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Elects the leaders of partitions that have no live ISR member, by comparing their replicas' logs (ADR 0117).
+/// Elects the leaders of partitions that have no live ISR member, by comparing their replicas' logs
+/// (`docs/design/replication.md`).
 ///
 /// Every candidate has acknowledged all committed records, but one that had an unclean start may have lost some.
 /// At most one machine is wrong, so the newer log of any two candidates is complete.

@@ -1,4 +1,5 @@
-/// The index of delayed records by due time. It is not stored, but restored from the log (ADR 0092).
+/// The index of delayed records by due time. It is not stored, but restored from the log
+/// (`docs/design/queues.md`).
 @NullMarked
 package io.chronik.queues.partition.delay;
 

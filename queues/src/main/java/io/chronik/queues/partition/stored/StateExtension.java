@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The unfinished records that Kafka's ranges call finished (ADR 0092). One type serves as the whole state and as an
-/// update of it.
+/// The unfinished records that Kafka's ranges call finished (`docs/design/queues.md`). One type serves as the
+/// whole state and as an update of it.
 ///
 /// @param sequence of the write; an update is ignored unless it is newer than the state
 /// @param deadLetterCount how many records have been copied to the dead-letter topic

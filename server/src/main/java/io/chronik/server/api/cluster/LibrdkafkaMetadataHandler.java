@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.requests.MetadataRequest;
 
-/// Metadata for librdkafka, which loses up to a second to each of two things in a failover (ADR 0089):
+/// Metadata for librdkafka, which loses up to a second to each of two things in a failover
+/// (`docs/design/replication.md`):
 ///
 /// - It asks at once when a broker's connection closes, and if the response still names that broker as a leader, not
 ///   again before its next one-second scan. So the response waits for [LeaderChecks].

@@ -17,7 +17,8 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.internals.SecurityUtils;
 
 /// The user who last changed a group's dead-letter settings. A node copies records as itself, from topics that the
-/// group may subscribe to only later, so each copy is checked against this user's ACLs (ADR 0095).
+/// group may subscribe to only later, so each copy is checked against this user's ACLs
+/// (`docs/design/queues.md`).
 ///
 /// The owner is stored as a setting of the group: `PROTOCOL ADDRESS PRINCIPAL`. The node writes it, and replaces any
 /// value that a client sends. Without ACLs, an anonymous user is not stored.

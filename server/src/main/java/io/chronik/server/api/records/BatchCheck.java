@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A feature's check of the batches that clients produce to a topic, before they are appended (ADR 0076).
-/// Replication and coordinators do not pass through it.
+/// A feature's check of the batches that clients produce to a topic, before they are appended
+/// (`docs/design/schema-registry.md`). Replication and coordinators do not pass through it.
 public interface BatchCheck {
     /// Starts checking a batch, on the event loop of the connection `connectionId`. Anything that waits, or takes
     /// much longer than reading the batch once, belongs on another thread.

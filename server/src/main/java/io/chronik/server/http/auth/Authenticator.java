@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /// Identifies the user of an API request by a session token or by Basic authentication. Thread-safe; may block.
 ///
 /// It does not authorize. A route acts in the user's name, and the node that receives each of its Kafka requests
-/// applies the ACLs (ADR 0057).
+/// applies the ACLs (`docs/design/features.md`).
 public final class Authenticator {
     /// Holds the session token, or `none`. The console cannot use `Authorization`, which a proxy may need for itself.
     public static final String SESSION_HEADER = "Chronik-Session";

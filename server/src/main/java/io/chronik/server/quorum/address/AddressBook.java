@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/// Decides at which address this node contacts another one (ADR 0065).
+/// Decides at which address this node contacts another one (`docs/design/membership.md`).
 ///
 /// Usually that is the address stored in the metadata. Once this node has moved, the addresses stored until then are
 /// *former* addresses: the other nodes may have moved too, and the original of a restored backup may still run there. A

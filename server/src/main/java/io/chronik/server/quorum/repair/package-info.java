@@ -1,5 +1,5 @@
 /// Finds damage in the metadata log and the vote before the node joins the quorum ([MetadataCheck]), and replaces
-/// them with those of the leader ([MetadataRefetch]). See ADR 0124.
+/// them with those of the leader ([MetadataRefetch]). See `docs/design/metadata.md`.
 @NullMarked
 package io.chronik.server.quorum.repair;
 

@@ -150,7 +150,7 @@ class NodeConfigLoaderTest {
         assertThat(config.settings().number("group.initial.rebalance.delay.ms")).isZero();
     }
 
-    /// Nodes use the internal listener among themselves (ADR 0025), whatever it says.
+    /// Nodes use the internal listener among themselves (`docs/design/replication.md`), whatever it says.
     @Test
     void theListenerBetweenBrokersIsIgnoredAndMayHaveAnyName() {
         // When
