@@ -5,6 +5,8 @@ import io.chronik.bench.broker.Distribution;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.cases.Queries;
+import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.report.HeadlineTable;
 import io.chronik.bench.report.Regressions;
 import io.chronik.bench.report.Results;
@@ -66,6 +68,9 @@ final class GuardCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of this build only. May be repeated.")
     private Map<String, String> settings = new HashMap<>();
 
+    @Option(names = "--tiers-gb", description = "The size of the tiers-* cases (default: ${DEFAULT-VALUE}).")
+    private double tiersGb = Tiers.FULL_GB;
+
     @Mixin
     private ApplicationOptions applications = new ApplicationOptions(2, 3);
 
@@ -109,8 +114,9 @@ final class GuardCommand implements Callable<Integer> {
         if (spec == null) throw new IllegalStateException("picocli did not set the command");
         if (pairs < 1 || faults < 1 || seconds <= 0 || !applications.isValid())
             throw new ParameterException(spec.commandLine(), "--pairs, --faults and all durations must be more than 0");
+        if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
         if (cases.isEmpty()) return HeadlineTable.casesOfOneNode();
-        return Bench.selected(spec, Cases.all(), cases);
+        return Bench.selected(spec, Cases.all(Cases.QUIET_MINUTES, tiersGb, Queries.FULL_RECORDS), cases);
     }
 
     private Recipe recipe(Path source) {
