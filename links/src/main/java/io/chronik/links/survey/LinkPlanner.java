@@ -177,7 +177,7 @@ public final class LinkPlanner {
                 "SCRAM users",
                 security::scramUsers,
                 "SCRAM credentials cannot be read from the source. Create"
-                        + " these users here with chronik user create.");
+                        + " these users here with chronik security user set.");
         noteAll(
                 "token",
                 "delegation tokens",
