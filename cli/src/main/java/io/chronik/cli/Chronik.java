@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
@@ -115,6 +116,7 @@ public final class Chronik implements Callable<Integer> {
         });
         Optional.ofNullable(line.getSubcommands().get(Commands.HELP))
                 .ifPresent(help -> help.getCommandSpec().usageMessage().hidden(false));
+        if (!one) line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandsByTask());
         line.getCommandSpec().version("chronik " + Version.withCommit());
         ErrorReporter errors = new ErrorReporter();
         return line.setExecutionExceptionHandler(errors)

@@ -29,6 +29,17 @@ class CommandLineTest {
     private record Run(int exitCode, String out, String err) {}
 
     @Test
+    void helpListsEveryCommandOnceUnderItsTask() {
+        String list = run("--help").out.split("\nCommands:\n", 2)[1].split("\n\\S", 2)[0];
+
+        assertThat(list).contains("\n Protect and move data\n  link ");
+        assertThat(list.lines()
+                        .filter(line -> line.matches(" {2}\\w.*"))
+                        .map(line -> line.strip().split("\\W", 2)[0]))
+                .containsExactlyElementsOf(Commands.all().keySet());
+    }
+
+    @Test
     void everyCommandHasHelpWithExamples() {
         assertHelp(Chronik.commandLine());
     }
