@@ -5,8 +5,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.tier.ClusterRestore;
-import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.queues.deadletter.Turns;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
@@ -17,6 +15,7 @@ import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
+import io.chronik.server.holds.NewTopicIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.share.SharePartitionKey;
 
@@ -38,9 +36,6 @@ public final class QueueHolds implements HoldSource {
     private static final int CONCURRENT_PARTITIONS = 8;
 
     private static final long PREVIEW_BYTES = 1 << 20;
-
-    /// How long the groups of a restored topic have to subscribe to it again.
-    private static final long NEW_ID_MS = 7 * 24 * 3_600_000L;
 
     private static final StateStore.Peek UNREAD = new StateStore.Peek.Found(StoredState.startingAt(0));
 
@@ -145,24 +140,11 @@ public final class QueueHolds implements HoldSource {
     /// A partition that was added to a topic of the group has no state at first, and is unread. So is one that has
     /// come back under a new id.
     private CompletableFuture<StateStore.Peek> peek(QueueUses.Group group, TopicIdPartition id, long endOffset) {
-        boolean mayBeUnread = !group.dueHeader().isEmpty() && hasNewId(id.topicId());
+        boolean mayBeUnread = !group.dueHeader().isEmpty()
+                && NewTopicIds.givenMs(ports.image.get(), id.topicId(), ports.clock.retentionNowMs())
+                        .isPresent();
         return stored(group, id, endOffset)
                 .thenApply(peek -> mayBeUnread && peek instanceof StateStore.Peek.Absent ? UNREAD : peek);
-    }
-
-    private boolean hasNewId(Uuid topicId) {
-        ClusterImage image = ports.image.get();
-        long sinceMs = ports.clock.retentionNowMs() - NEW_ID_MS;
-        TopicOrigin origin = image.tiers().restores().topics().get(topicId);
-        // The restore of a cluster keeps the ids.
-        long clusterMs = image.tiers()
-                .restores()
-                .cluster()
-                .map(ClusterRestore::startedMs)
-                .orElse(0L);
-        return (origin != null && origin.restoredMs() > Math.max(sinceMs, clusterMs))
-                || image.trash().deletionsOf(topicId).stream()
-                        .anyMatch(deletion -> !deletion.topicId().equals(topicId) && deletion.deletedMs() > sinceMs);
     }
 
     private CompletableFuture<StateStore.Peek> stored(QueueUses.Group group, TopicIdPartition id, long endOffset) {

@@ -19,8 +19,11 @@ import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.TopicOrigin;
+import io.chronik.server.holds.NewTopicIds;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.SampleImages;
+import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +125,18 @@ class ClusterPlannerTest {
                 .singleElement()
                 .asString()
                 .contains("from 3 to 1", "min.insync.replicas of 2 acts as 1");
+    }
+
+    @Test
+    void aTopicThatWasRestoredOnItsOwnStillWaitsForItsGroups() {
+        Uuid id = topic(backup(), "events").id();
+        var origin = new TopicOrigin(URL, "former", 1, 7, List.of(), List.of());
+
+        ClusterImage image = restored(backup().apply(new TierCommand.SetTopicOrigin(id, origin)), URL, 20, cluster(3));
+
+        assertThat(NewTopicIds.givenMs(image, id, 30)).hasValue(7);
+        assertThat(NewTopicIds.givenMs(image, id, 7 + WEEK_MS)).isEmpty();
+        assertThat(NewTopicIds.givenMs(image, topic(image, "table").id(), 30)).isEmpty();
     }
 
     @Test
