@@ -151,6 +151,48 @@ class MistakesTest {
     }
 
     @Test
+    void recordsBehindOneFromAFastClockAreNamedWithTheTimeThatIncludesThem() {
+        backedUp("clocks", "a");
+        Instant time = between();
+        var producer = node.producer(Map.of());
+        for (long aheadMs : List.of(1L, 0L, 0L, 2L))
+            await(producer.send(new ProducerRecord<>("clocks", 0, time.toEpochMilli() + aheadMs, "k", "+" + aheadMs)));
+
+        String report = node.output("topic restore clocks --as clocks-then --dry-run --to-time " + time);
+
+        assertThat(report).containsPattern("written before that time .* offsets 1 to 3 of partition 0");
+        node.output("topic restore clocks --as clocks-then " + report.replaceAll("(?s).*(--to-time \\S+).*", "$1"));
+        assertThat(node.read("clocks-then")).containsExactly("0=a", "1=+1", "2=+0", "3=+0");
+    }
+
+    @Test
+    void aTopicThatNoPointHasIsNotMistakenForItsSuccessor() {
+        node.createTopic("brief", Map.of());
+        send("brief", "a");
+        Instant time = between();
+        recreate("brief");
+
+        assertThat(node.run("topic", "restore", "brief", "--as", "brief-then", "--to-time", time.toString())
+                        .err())
+                .contains("chronik topic restore brief --id ");
+    }
+
+    @Test
+    void aLoweredRetentionIsUndoneAlsoIfNoEarlierPointHasTheTopic() {
+        node.createTopic("young", Map.of());
+        send("young", "a");
+        Instant time = between();
+        node.output("topic alter young -c retention.ms=1");
+        eventually(() -> assertThat(node.read("young")).isEmpty());
+
+        String report = node.output("topic restore young --as young-then --to-time " + time);
+
+        assertThat(configs(node, "young-then")).isEqualTo(Map.of("retention.ms", "-1"));
+        assertThat(node.read("young-then")).containsExactly("0=a");
+        assertThat(report).contains("retention.ms=-1");
+    }
+
+    @Test
     void aLoweredRetentionIsUndone() {
         backedUp("audit", "a");
         send("audit", "b");

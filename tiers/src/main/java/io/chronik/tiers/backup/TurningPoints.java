@@ -2,6 +2,7 @@ package io.chronik.tiers.backup;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.PartitionKey;
@@ -28,12 +29,20 @@ final class TurningPoints {
             if (InternalTopics.contains(topic.name())) continue;
             turns |= after.topic(topic.id()).isEmpty()
                     || differs(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), before, after)
+                    || PartitionKey.of(topic).stream().anyMatch(key -> followsUncleanElection(key, before, after))
                     || (dropsRecords(topic, before, after)
                             && dropsThisHour.merge(topic.id(), 1, Integer::sum) <= MAX_DROPS_PER_HOUR);
         }
         if (beginsHour) dropsThisHour.clear();
         if (beginsHour) retained = before;
         return turns;
+    }
+
+    /// The later copy may then have other records at the same offsets.
+    private static boolean followsUncleanElection(PartitionKey key, ClusterImage before, ClusterImage after) {
+        int epoch = key.in(after).map(PartitionImage::uncleanEpoch).orElse(PartitionImage.NEVER);
+        return key.logIn(before).lastEpoch() < epoch
+                && epoch <= key.logIn(after).lastEpoch();
     }
 
     private static boolean differs(ConfigResource resource, ClusterImage before, ClusterImage after) {

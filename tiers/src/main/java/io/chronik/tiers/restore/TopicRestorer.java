@@ -35,6 +35,7 @@ import io.chronik.tiers.store.WriteAccess;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +95,9 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
         var manifests = new JoinedManifests(stores, access, id, request.dryRun());
         TopicAtTime.Result state = request.toTimeMs()
                 .map(timeMs -> new TopicAtTime(new CopyReader(stores), manifests, found.topicId(), timeMs).of(sources))
-                .orElseGet(() -> new TopicAtTime.Result(sources.getLast(), Map.of(), List.of()));
+                .orElseGet(() -> new TopicAtTime.Result(sources.getLast(), Map.of(), Map.of(), List.of()));
+        Map<String, String> configs = new HashMap<>(state.configs());
+        configs.putAll(request.configs());
         BackupPoint point = state.source().point();
         ClusterImage image = cluster.metadata().image();
         boolean isForeign = !point.clusterId().equals(cluster.metadata().clusterId());
@@ -104,7 +107,7 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                         state.source(), defaults, cluster.node().clock().nowMs())
                 .plan(
                         point.image().topic(found.topicId()).orElseThrow(),
-                        new TopicPlanner.Target(request.newName(), id, request.configs(), state.cuts(), isForeign));
+                        new TopicPlanner.Target(request.newName(), id, configs, state.cuts(), isForeign));
         List<String> notes = new ArrayList<>(state.notes());
         if (found.isNameReused())
             notes.add("It is the topic that had the id " + found.topicId()

@@ -36,7 +36,7 @@ public final class CopyReader {
     public List<RemoteSegment> segments(RemoteLog log, long offset) {
         if (log.isEmpty()) return List.of();
         ObjectAddress address = log.manifest().orElseThrow();
-        Manifest manifest = await(new Manifests(stores).read(address));
+        Manifest manifest = manifest(log);
         List<RemoteSegment> all = manifest.segments();
         if (all.isEmpty() || all.getLast().endOffset() < log.endOffset()) {
             throw damaged(address, "it ends before offset " + log.endOffset());
@@ -44,6 +44,11 @@ public final class CopyReader {
         return manifest.segmentsFrom(offset).stream()
                 .takeWhile(segment -> segment.baseOffset() < log.endOffset())
                 .toList();
+    }
+
+    /// Of a copy that is not empty.
+    public Manifest manifest(RemoteLog log) {
+        return await(new Manifests(stores).read(log.manifest().orElseThrow()));
     }
 
     /// Begins with the block that has `offset`.

@@ -29,6 +29,7 @@ final class PartitionAtTime {
     private final List<JoinedCopy> copies = new ArrayList<>();
 
     private final long timeEndOffset;
+    final HiddenRecords hidden;
     private TopicPlanner.@Nullable Cut cut;
 
     PartitionAtTime(CopyReader reader, List<RestoreSource> sources, PartitionKey key, long timeMs) {
@@ -44,6 +45,30 @@ final class PartitionAtTime {
         }
         findEnd(before.endOffset(), Long.MAX_VALUE);
         timeEndOffset = endOffset();
+        hidden = new HiddenRecords(
+                timeEndOffset, timeMs, sources.getLast().point().timeMs());
+        if (cut != null) readFrom(timeEndOffset, hidden);
+    }
+
+    private void readFrom(long offset, CopyReader.BlockSink sink) {
+        reader.read(
+                copies.getLast().segments().stream()
+                        .filter(segment -> segment.endOffset() > offset)
+                        .toList(),
+                offset,
+                sink);
+    }
+
+    /// Whether a point has other records at the same offsets than the one before.
+    boolean hasTwoHistories() {
+        for (int i = 1; i < sources.size(); i++) {
+            RemoteLog earlier = logOf(sources.get(i - 1));
+            RemoteLog later = logOf(sources.get(i));
+            if (earlier.isEmpty() || later.isEmpty() || later.lastEpoch() <= earlier.lastEpoch()) continue;
+            long lastOffset = Math.min(earlier.endOffset(), later.endOffset()) - 1;
+            if (reader.manifest(later).epochs().epochAt(lastOffset).orElse(-1) > earlier.lastEpoch()) return true;
+        }
+        return false;
     }
 
     private void findEnd(long floorOffset, long limitOffset) {
@@ -91,12 +116,7 @@ final class PartitionAtTime {
         JoinedCopy all = copies.getLast();
         long fromOffset = Math.max(before.endOffset(), all.log().startOffset());
         CommitScan scan = new CommitScan(fromOffset, before.open(), endOffset(), maxCommits);
-        reader.read(
-                all.segments().stream()
-                        .filter(segment -> segment.endOffset() > fromOffset)
-                        .toList(),
-                fromOffset,
-                scan);
+        readFrom(fromOffset, scan);
         return scan;
     }
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 
 /// A topic as it was at a time. Its settings and start offsets are those of the point before that time, and its last
 /// records come from the points after it. Where those cannot give a state that the topic had, it is the state of an
@@ -39,7 +41,12 @@ public final class TopicAtTime {
 
     /// @param source has the topic's copies and settings
     /// @param cuts by partition, for those that end before their copy does
-    public record Result(RestoreSource source, Map<Integer, TopicPlanner.Cut> cuts, List<String> notes) {}
+    /// @param configs replace those of `source`
+    public record Result(
+            RestoreSource source,
+            Map<Integer, TopicPlanner.Cut> cuts,
+            Map<String, String> configs,
+            List<String> notes) {}
 
     private final CopyReader reader;
     private final ManifestWriter manifests;
@@ -60,6 +67,11 @@ public final class TopicAtTime {
         if (pointMs == timeMs && sources.size() > 1) return of(sources.subList(0, 1));
         List<PartitionAtTime> partitions = inParallel(
                 PartitionKey.of(topicIn(sources.getLast())), key -> new PartitionAtTime(reader, sources, key, timeMs));
+        if (partitions.stream().anyMatch(PartitionAtTime::hasTwoHistories)) {
+            notes.add(
+                    "An unclean leader election or a recovery replaced records around that time. It has those from before.");
+            return of(sources.subList(0, sources.size() - 1));
+        }
         keepTransactionsWhole(partitions);
         note(
                 "The backup lacks records that were deleted before a retained point had them",
@@ -78,6 +90,15 @@ public final class TopicAtTime {
                         + Instant.ofEpochMilli(pointMs) + " restores only the point before them)",
                 partitions,
                 PartitionAtTime::backdated);
+        long includingMs = partitions.stream()
+                .mapToLong(partition -> partition.hidden.includingMs())
+                .max()
+                .orElse(timeMs);
+        note(
+                "Records are left out that were written before that time if a producer's clock was ahead (--to-time "
+                        + Instant.ofEpochMilli(includingMs) + " includes them)",
+                partitions,
+                partition -> partition.hidden.offsets());
         long completeMs =
                 partitions.stream().mapToLong(PartitionAtTime::completeMs).min().orElse(timeMs);
         if (completeMs == BackupPoint.NEVER)
@@ -147,7 +168,35 @@ public final class TopicAtTime {
                 partitions.stream().map(PartitionAtTime::completeMs).toList();
         BackupPoint point = base.point()
                 .with(image, Map.of(topicId, completeMs), base.point().details());
-        return new Result(base.withResolved(point), cuts, List.copyOf(notes));
+        Map<String, String> configs = base.point().timeMs() > timeMs ? liftRetention(base, partitions) : Map.of();
+        return new Result(base.withResolved(point), cuts, configs, List.copyOf(notes));
+    }
+
+    /// A retention from after the time that would delete restored records may be the mistake that is being undone.
+    private Map<String, String> liftRetention(RestoreSource later, List<PartitionAtTime> partitions) {
+        long pointMs = later.point().timeMs();
+        Map<String, String> lifted = new TreeMap<>();
+        for (PartitionAtTime partition : partitions) {
+            JoinedCopy copy = partition.copy();
+            if (copy.segments().isEmpty()) continue;
+            long ageMs = pointMs - Math.min(timeMs, copy.segments().getFirst().maxTimestamp());
+            Map.of(
+                            TopicConfig.RETENTION_MS_CONFIG,
+                            ageMs,
+                            TopicConfig.RETENTION_BYTES_CONFIG,
+                            copy.log().sizeBytes())
+                    .forEach((name, reached) -> {
+                        long limit = Long.parseLong(
+                                configsIn(later).getOrDefault(name, "-1").strip());
+                        if (limit >= 0 && reached >= limit) lifted.put(name, "-1");
+                    });
+        }
+        if (!configsIn(later).isEmpty())
+            notes.add("Its settings are from " + Instant.ofEpochMilli(pointMs) + ", after that time.");
+        for (String name : lifted.keySet())
+            notes.add("Unless -c sets it, it has " + name + "=-1 instead of "
+                    + configsIn(later).get(name) + ", which would delete restored records.");
+        return lifted;
     }
 
     private void note(

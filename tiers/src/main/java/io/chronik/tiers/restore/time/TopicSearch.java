@@ -8,11 +8,13 @@ import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.PointId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /// Finds the backup points from which a topic is restored. Blocks on the store.
 public final class TopicSearch {
@@ -36,6 +38,7 @@ public final class TopicSearch {
                 after.flatMap(point -> point.image().topic(name)).map(TopicImage::id);
         if (laterId.isPresent()
                 && (first.isEmpty() || wasReplaced(idOf(first.get(), name), laterId.get(), after.get(), timeMs))) {
+            rejectPredecessor(after.get().image().trash(), name, laterId.get(), timeMs);
             return Optional.of(
                     new Found(laterId.get(), extend(List.of(), read(store, later), laterId.get(), timeMs), false));
         }
@@ -50,6 +53,19 @@ public final class TopicSearch {
                             id,
                             extend(List.of(point), same, id, timeMs),
                             !laterId.orElse(id).equals(id));
+                });
+    }
+
+    /// The topic `id` got its name only after the time if another topic of that name was deleted since.
+    private static void rejectPredecessor(TrashImage trash, String name, Uuid id, long timeMs) {
+        trash.deletionsNamed(name).stream()
+                .filter(deletion -> deletion.deletedMs() > timeMs)
+                .min(Comparator.comparingLong(TopicDeletion::deletedMs))
+                .filter(deletion -> !trash.currentId(deletion.topicId()).equals(id))
+                .ifPresent(deletion -> {
+                    throw new UnknownTopicOrPartitionException("The topic that was called " + name
+                            + " then was deleted before a backup point had it. If it is still in the trash: chronik topic restore "
+                            + name + " --id " + deletion.topicId() + " --as NAME");
                 });
     }
 

@@ -10,12 +10,16 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.OpenTransaction;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.PartitionKey;
+import io.chronik.tiers.backup.point.SampleImages;
 import io.chronik.tiers.format.Location;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.SegmentBuilder;
 import io.chronik.tiers.restore.load.CopyReader;
+import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.TopicPlanner;
 import io.chronik.tiers.store.NodeStores;
 import java.io.ByteArrayOutputStream;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -34,6 +39,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Also covers [CopyReader]. Each batch has one record, whose timestamp is its offset.
@@ -93,6 +99,25 @@ class TimeCutTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"19, true", "20, false", "40, false"})
+    void aLaterCopyWithOtherRecordsAtTheSameOffsetsIsAnotherHistory(int electedAt, boolean isAnother) {
+        PartitionKey key = new PartitionKey(SampleImages.ORDERS, 0);
+        List<RestoreSource> sources = Stream.of(copy(new Random(1), 20, 10), copy(new Random(1), 40, 10, electedAt))
+                .map(log -> new BackupPoint(
+                        "old",
+                        1,
+                        log.endOffset(),
+                        key.withLog(SampleImages.plain(), log),
+                        Map.of(),
+                        BackupPoint.Secrets.NONE))
+                .map(point -> new RestoreSource(point, store.url(), store.url(), point.timeMs()))
+                .toList();
+
+        assertThat(new PartitionAtTime(reader, sources, key, 30).hasTwoHistories())
+                .isEqualTo(isAnother);
+    }
+
     private Optional<TopicPlanner.Cut> find(RemoteLog copy, long timeMs) {
         return TimeCut.find(
                 reader,
@@ -110,6 +135,11 @@ class TimeCutTest {
     }
 
     private RemoteLog copy(Random random, int count, int valueBytes) {
+        return copy(random, count, valueBytes, count);
+    }
+
+    /// A second leader epoch begins at `electedAt`.
+    private RemoteLog copy(Random random, int count, int valueBytes, int electedAt) {
         Map<Long, OpenTransaction> open = new LinkedHashMap<>();
         Manifest manifest = Manifest.EMPTY;
         for (int offset = 0; offset < count; ) {
@@ -118,26 +148,26 @@ class TimeCutTest {
             for (int end = Math.min(count, offset + 12); offset < end; offset++) {
                 openAt.add(List.copyOf(open.values()));
                 ByteBuffer batch = batch(random, open, offset, valueBytes);
-                BatchHeader.assign(batch, offset, 0);
+                BatchHeader.assign(batch, offset, offset < electedAt ? 0 : 1);
                 object.writeBytes(Utils.toArray(batch));
                 builder.add(batch);
             }
-            SegmentBuilder.Built built =
-                    builder.build(new Location(store.url(), ObjectKey.directory(new Uuid(7, 7), 0)), 0, 1, offset, 0);
+            SegmentBuilder.Built built = builder.build(
+                    new Location(store.url(), ObjectKey.directory(new Uuid(7, 7), 0)), 0, count, offset, 0);
             object.writeBytes(built.indexBytes());
             store.objects().put(built.segment().key(), object.toByteArray());
             manifest = manifest.append(built.segment(), built.epochs());
         }
-        store.objects().put("a.manifest", ManifestCodec.encode(manifest, store.url()));
+        store.objects().put(count + ".manifest", ManifestCodec.encode(manifest, store.url()));
         return new RemoteLog(
                 1,
                 RemoteLog.Mode.BACKUP,
                 0,
                 count,
-                0,
+                electedAt < count ? 1 : 0,
                 1,
                 count,
-                Optional.of(new ObjectAddress("", "a.manifest")),
+                Optional.of(new ObjectAddress("", count + ".manifest")),
                 List.copyOf(open.values()),
                 false,
                 false,
