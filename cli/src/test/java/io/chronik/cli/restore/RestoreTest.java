@@ -299,9 +299,13 @@ class RestoreTest {
 
         try (LocalNode node = new LocalNode(directory.resolve("data"))) {
             // When
-            node.run("topic", "restore", "table", "--from", "file://" + copy);
+            var preview = node.run("topic", "restore", "table", "--from", "file://" + copy, "--dry-run");
+            var restore = node.run("topic", "restore", "table", "--from", "file://" + copy);
 
             // Then
+            assertThat(List.of(preview.err(), restore.out()))
+                    .allSatisfy(text -> assertThat(text).contains("cannot be read", "of partition 0"));
+
             eventually(() -> assertThat(node.findings())
                     .anyMatch(finding ->
                             finding.contains("cannot download 1 partitions") && finding.contains(".segment")));

@@ -92,7 +92,7 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
 
     private TopicPlan plan(RestoreFromBackup request, TopicSearch.Found found, List<RestoreSource> sources) {
         Uuid id = Uuid.randomUuid();
-        var manifests = new JoinedManifests(stores, access, id, request.dryRun());
+        var manifests = new JoinedManifests(stores, access, id, request.dryRun(), new HashMap<>());
         TopicAtTime.Result state = request.toTimeMs()
                 .map(timeMs -> new TopicAtTime(new CopyReader(stores), manifests, found.topicId(), timeMs).of(sources))
                 .orElseGet(() -> new TopicAtTime.Result(sources.getLast(), Map.of(), Map.of(), List.of()));
@@ -109,6 +109,10 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                         point.image().topic(found.topicId()).orElseThrow(),
                         new TopicPlanner.Target(request.newName(), id, configs, state.cuts(), isForeign));
         List<String> notes = new ArrayList<>(state.notes());
+        Optional<String> missing = new MissingObjects(stores, manifests.made).of(plan);
+        // A real restore goes on, so that the other records can be saved.
+        if (missing.isPresent() && request.dryRun()) throw new BackupFailure(missing.get());
+        missing.ifPresent(notes::add);
         if (found.isNameReused())
             notes.add("It is the topic that had the id " + found.topicId()
                     + ". The next backup point has another topic of that name.");
@@ -149,7 +153,8 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
     }
 
     /// They are named like uploads of the new topic, so the collector removes them if it is never created.
-    private record JoinedManifests(Stores stores, WriteAccess access, Uuid topicId, boolean dryRun)
+    private record JoinedManifests(
+            Stores stores, WriteAccess access, Uuid topicId, boolean dryRun, Map<Integer, Manifest> made)
             implements TopicAtTime.ManifestWriter {
         @Override
         public boolean canWrite() {
@@ -168,6 +173,7 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                             new SecureRandom().nextLong(),
                             ObjectKey.Kind.MANIFEST)
                     .toString();
+            made.put(partition, manifest);
             ObjectStore store = stores.of("");
             if (!dryRun) BackupPoints.await(store.put(key, Content.of(ManifestCodec.encode(manifest, store.url()))));
             return new ObjectAddress("", key);
