@@ -2,6 +2,7 @@ package io.chronik.server.holds;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicDeletion;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.RestoresImage;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -10,14 +11,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
-/// Finds the topics that have come back under a new id, so that their groups have no state for them yet. Pure.
+/// Finds the topics that have their records under a new id, so that their groups have no state for them yet. Pure.
 public final class NewTopicIds {
     /// How long those groups have to subscribe again.
     private static final long NEW_MS = 7 * 24 * 3_600_000L;
 
     private NewTopicIds() {}
 
-    /// When the topic was restored on its own, or deleted under its former id, if that is recent.
+    /// When the topic was restored on its own, deleted under its former id, or last a mirror, if that is recent.
     public static OptionalLong givenMs(ClusterImage image, Uuid topicId, long nowMs) {
         RestoresImage restores = image.tiers().restores();
         // The restore of a cluster keeps the ids.
@@ -28,7 +29,10 @@ public final class NewTopicIds {
         LongStream renamed = image.trash().deletionsOf(topicId).stream()
                 .filter(deletion -> !deletion.topicId().equals(topicId))
                 .mapToLong(TopicDeletion::deletedMs);
-        return LongStream.concat(restored, renamed)
+        LongStream mirrored = image.links().mirror(topicId).stream()
+                .mapToLong(
+                        mirror -> mirror.state() instanceof MirrorState.Promoted promoted ? promoted.timeMs() : nowMs);
+        return LongStream.concat(LongStream.concat(restored, renamed), mirrored)
                 .filter(timeMs -> timeMs > nowMs - NEW_MS)
                 .max();
     }

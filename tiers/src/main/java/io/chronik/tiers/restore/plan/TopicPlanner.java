@@ -99,7 +99,8 @@ public final class TopicPlanner {
         if (!target.configs().containsKey(TopicConfig.RETENTION_MS_CONFIG))
             checkRetention(configs, starts).ifPresent(notes::add);
         long restoredMs = target.id().equals(topic.id())
-                ? NewTopicIds.givenMs(image, topic.id(), nowMs).orElse(nowMs)
+                ? NewTopicIds.givenMs(image, topic.id(), source.point().timeMs())
+                        .orElse(nowMs)
                 : nowMs;
         TopicOrigin origin =
                 new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), restoredMs, ranges, notes);
