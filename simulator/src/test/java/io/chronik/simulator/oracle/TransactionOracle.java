@@ -235,6 +235,10 @@ final class TransactionOracle {
                 view.highWatermark());
         // A leader that another one has followed does not count.
         if (!view.servesLatest() || view.leaderEpoch() < partition.latestEpoch) return;
+        // As in Kafka, an open transaction whose first records have expired stops readers at the log start, but only
+        // on the replicas that had those records.
+        if (end == log.startOffset() && partition.transactions.stableEnd(0, view.highWatermark(), Set.of()) < end)
+            return;
         Oracle.check(
                 end >= partition.toldEnd, "T5: %s lets readers up to %d after %d", replica, end, partition.toldEnd);
         // Where a log only begins, nobody is shown anything, and another replica's may begin earlier.
