@@ -21,6 +21,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ public final class Partition {
     private static final long RETRY_LEADING_MS = 1_000;
 
     private final ReplicaState replica;
+    private volatile @Nullable TieringProposal tiering;
     private final long maxLagMs;
     private int minInSyncReplicas;
 
@@ -158,6 +160,25 @@ public final class Partition {
         replica.setRemote(next);
         replica.publish();
     }
+
+    /// The leader is about to commit its log start offset as that of a tiered copy. The commit can arrive
+    /// at any later time, even after tiering was switched off and on again, and would then bring deleted records
+    /// back. So the start offset stays until the copy or the leader has changed. Any thread.
+    public void onTieringProposed(int leaderEpoch, long remoteVersion) {
+        tiering = new TieringProposal(leaderEpoch, remoteVersion);
+    }
+
+    /// Whether tiering is off while such a commit can still arrive. Any thread.
+    public boolean isTieringInDoubt() {
+        PartitionView now = view();
+        TieringProposal proposed = tiering;
+        return proposed != null
+                && !now.tiered()
+                && proposed.leaderEpoch == now.leaderEpoch()
+                && proposed.remoteVersion == now.remote().version();
+    }
+
+    private record TieringProposal(int leaderEpoch, long remoteVersion) {}
 
     private void takeRole(Assignment assignment) {
         leaveRole();
@@ -463,7 +484,7 @@ public final class Partition {
         long highWatermark = replica.highWatermark();
         long target = offset == -1 ? highWatermark : offset;
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
-        if (view().tiered()) return new DeleteRecordsResult.Tiered(target);
+        if (view().tiered() || isTieringInDoubt()) return new DeleteRecordsResult.Tiered(target);
         try {
             replica.log.advanceStartOffset(target);
             replica.log.deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
@@ -500,7 +521,7 @@ public final class Partition {
 
     /// The same, but keeps all records from `keptOffset` on.
     public long deleteOldSegments(long keptOffset) {
-        if (replica.isClosed() || replica.assignment().equals(Assignment.NONE)) return 0;
+        if (replica.isClosed() || replica.assignment().equals(Assignment.NONE) || isTieringInDoubt()) return 0;
         replica.adoptRemoteStart();
         long limitOffset = Math.min(replica.expirableEndOffset(), keptOffset);
         long freed = replica.log.deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());

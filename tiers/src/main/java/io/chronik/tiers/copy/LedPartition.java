@@ -103,7 +103,7 @@ final class LedPartition {
 
     /// Whether a commit or a request depends on this object.
     boolean isBusy() {
-        return isCommitting || !deletions.isEmpty();
+        return isCommitting || !deletions.isEmpty() || partition.isTieringInDoubt();
     }
 
     /// Empty until the first plan. Any thread.
@@ -172,7 +172,9 @@ final class LedPartition {
                 && log.startOffset() == view.log().startOffset()) checkReplicas(log);
         else isReplicated = false;
         if (nowMs < commitAtMs || commitDeletions(view, log) || commitUploaded(log)) return;
-        if (view.servesLatest() && !isPlanning && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
+        // A new version makes the controller reject the commit that is in doubt.
+        if (partition.isTieringInDoubt()) commit(log, log);
+        else if (view.servesLatest() && !isPlanning && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
     }
 
     private void observe(PartitionView view, RemoteLog log, long nowMs, long wallMs) {
@@ -260,6 +262,8 @@ final class LedPartition {
     }
 
     private void commit(RemoteLog current, RemoteLog next) {
+        if (!current.mode().isServed() && next.mode().isServed())
+            partition.onTieringProposed(leaderEpoch, current.version());
         isCommitting = true;
         queued = null;
         TopicIdPartition id = partition.id();

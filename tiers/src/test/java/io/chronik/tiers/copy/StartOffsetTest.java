@@ -7,6 +7,7 @@ import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.Mode;
 import io.chronik.objectstore.StoreFailure.Kind;
+import io.chronik.replication.Partition;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -49,6 +50,29 @@ class StartOffsetTest extends CopyingNode {
         assertThat(remote().mode()).isEqualTo(Mode.TIERED);
         assertThat(remote().startOffset()).isEqualTo(3);
         assertThat(store.calls()).isEmpty();
+    }
+
+    @Test
+    void aDelayedCommitOfEarlierTieringBringsNoDeletedRecordsBack() {
+        // Given a commit that is still on its way when tiering is switched off
+        losesRequest = () -> true;
+        startTiered();
+        write(6);
+        tick();
+        CopyCommit delayed = requests.getFirst();
+        configure(log.withTiering(TieringSettings.OFF));
+
+        // When
+        var inDoubt = partition().deleteRecordsBefore(3);
+        losesRequest = () -> false;
+        time.advance(TASK_MS);
+        var retried = partition().deleteRecordsBefore(3);
+        configure(log.withTiering(new TieringSettings(true, -1, -1)));
+
+        // Then
+        assertThat(inDoubt).isNotInstanceOf(Partition.DeleteRecordsResult.Deleted.class);
+        assertThat(retried).isEqualTo(new Partition.DeleteRecordsResult.Deleted(3));
+        assertThat(delayed.decide(image).commands()).isEmpty();
     }
 
     @Test
