@@ -165,6 +165,9 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         }
         if (!TopicFiles.isUnchanged(link, entry.file(), entry.modifiedNs())) return Optional.empty();
         try {
+            // A disk changes no attribute when it rots, so whatever has to come from there is verified again.
+            if (!Checksums.isCached(link)
+                    && Checksums.crc32c(link) != entry.file().crc32c()) throw new IOException("wrong checksum");
             Borrowed added = new Borrowed(link, entry, FileContents.beside(path));
             borrowed.put(path, added);
             return Optional.of(added);

@@ -1,14 +1,17 @@
 package io.chronik.sql.copies.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.sql.SqlQuery;
 import io.chronik.admin.sql.SqlStats;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.server.files.FileHarm;
 import io.chronik.sql.copies.child.ParquetWriter;
+import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.LeaderLog;
@@ -21,8 +24,11 @@ import io.chronik.sql.table.TableCopies;
 import io.chronik.sql.table.TopicTable;
 import io.chronik.sql.table.TopicTables;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -171,6 +177,31 @@ class CopiedTablesTest {
                 assertThat(file(kind)).hasBinaryContent(intact);
             }
         }
+    }
+
+    @Test
+    void aFileThatRotsOnTheDiskWithoutATraceChangesNoResult() throws Exception {
+        // Given
+        topics.append("orders", 0, 1, "k", "{\"n\":7}");
+        catchUp();
+        Function<TopicTable, String> all = table -> table.select(ScanBounds.ALL, _ -> true);
+        assertThat(assertSame(all)).isOne();
+        Path file = file(".parquet");
+        FileTime modified = Files.getLastModifiedTime(file);
+
+        // When
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {-1}), channel.size() / 4);
+            channel.force(true);
+        }
+        Files.setLastModifiedTime(file, modified);
+        new FileDisk().dropCached(file, 0, Long.MAX_VALUE);
+        assumeFalse(Checksums.isCached(file), "the file system has no disk");
+
+        // Then
+        assertThat(assertSame(all)).isZero();
+        catchUp();
+        assertThat(assertSame(all)).isOne();
     }
 
     @Test
