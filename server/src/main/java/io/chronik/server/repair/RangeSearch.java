@@ -129,7 +129,8 @@ final class RangeSearch {
                 Math.max(confirmedStartOffset, copy.start().confirmedOffset()));
         if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
         RangeCopy copy = hasAllCommitted(node) ? response.get().committedTo(view.highWatermark()) : response.get();
-        Patch patch = Patch.of(fromOffset, toOffset, sameness.proven(copy));
+        boolean areInSync = state.isr().contains(node) && state.isr().contains(context.nodeId());
+        Patch patch = Patch.of(fromOffset, toOffset, (areInSync ? sameness.inOneHistory() : sameness).proven(copy));
         if (!patch.isEmpty()) return Optional.of(patch);
         boolean unproven = copy.intactOffset() <= fromOffset;
         if (!unproven) nextOffset = Math.min(nextOffset, copy.intactOffset());

@@ -20,6 +20,11 @@ record Sameness(LogView log, long toOffset, long committedEndOffset, int unclean
         return log.seenFrom(toOffset - 1);
     }
 
+    /// For two ISR members, neither of which has anything that an unclean election has replaced.
+    Sameness inOneHistory() {
+        return new Sameness(log, toOffset, committedEndOffset, -1);
+    }
+
     /// The first batches of `copy`, as far as they are proven.
     ByteBuffer proven(RangeCopy copy) {
         ByteBuffer batches = copy.batches();
