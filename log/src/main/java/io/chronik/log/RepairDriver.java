@@ -100,7 +100,7 @@ final class RepairDriver {
         extent.onPrepended(prefix, startOffset);
         context.damage().forgetBelow(startOffset);
         OffsetCheckpoints files = OffsetCheckpoints.of(context.files());
-        files.writeEpochs(extent.epochs(), CheckpointFile.Sync.BEFORE_RENAME);
+        files.writeEpochs(extent.epochs(), extent.end(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();
         checkpoint.get().write(context.disk(), context.directory(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();
@@ -111,14 +111,14 @@ final class RepairDriver {
     /// `before` describes the log, all of which is durable.
     void apply(SegmentRepair done, LogCheckpoint before, long cleanEndOffset, long nowMs) throws IOException {
         List<Segment> sources = List.of(done.source());
-        Optional<DamagedRange> unseen = context.damage().of(done.source()).stream()
-                .filter(DamagedRange::unseen)
+        Optional<DamagedRange> missed = context.damage().of(done.source()).stream()
+                .filter(context.damage()::isMissed)
                 .findFirst();
         CompactionSwap swap = done.swap(cleanEndOffset);
         synced.beforeSwap();
         checkpoints.beforeSwap();
         // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
-        if (unseen.isPresent() || !done.left().isEmpty())
+        if (missed.isPresent() || !done.left().isEmpty())
             context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
         // The commit journal goes on from the old file's size.
         boolean staysActive = done.source().equals(segments.last())
@@ -132,8 +132,8 @@ final class RepairDriver {
         context.directory().sync(); // A truncation may follow, after which the swap must not be repeated.
         checkpoints.onSwapped(0);
         segments.deleteReplaced(sources, old);
-        if (unseen.isEmpty()) return;
+        if (missed.isEmpty()) return;
         HeaderReplay log = new HeaderReplay(segments.all(), context.files());
-        producers.onRepaired(unseen.get().fromOffset(), extent.end(), log, nowMs);
+        producers.onRepaired(missed.get().fromOffset(), extent.end(), log, nowMs);
     }
 }

@@ -456,7 +456,6 @@ final class SegmentedLog implements PartitionLog {
             context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
-        context.damage().onProducersKnownBelow(Long.MAX_VALUE);
         context.damage().forgetBelow(newStartOffset);
         forgetMissedProducers();
         checkpoints.onStale();
@@ -601,6 +600,7 @@ final class SegmentedLog implements PartitionLog {
     public void declareLostBelow(long endOffset, long nowMs) {
         if (endOffset <= extent.end()) return;
         segments.addLost(extent.end(), endOffset, nowMs);
+        context.damage().afterProducerReplay(0); // Recovery has not seen these batches either.
         extent.skipTo(endOffset);
         synced.restartAt(endOffset);
         publish();
@@ -641,7 +641,6 @@ final class SegmentedLog implements PartitionLog {
             boolean applies = repair.accept(done, compaction.cleanEndOffset(), nowMs) && failed == null;
             if (applies) {
                 if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
-                context.damage().onProducersKnownBelow(Long.MAX_VALUE);
                 repair.apply(done, image().checkpoint(), compaction.cleanEndOffset(), nowMs);
                 forgetMissedProducers();
                 closeDeletedMirroredTransactions();

@@ -125,7 +125,7 @@ public final class CheckpointWriter {
     private void writeFiles(Image image, Sync sync) throws IOException {
         writeGrowingIndex(image);
         if (image.producers.isPresent()) image.producers.get().write(files.disk(), files.directory(), sync);
-        OffsetCheckpoints.of(files).writeEpochs(image.epochs, sync);
+        OffsetCheckpoints.of(files).writeEpochs(image.epochs, image.checkpoint.recoveryPoint(), sync);
         image.checkpoint.write(files.disk(), files.directory(), sync);
     }
 
@@ -152,7 +152,7 @@ public final class CheckpointWriter {
         }
         return OffsetCheckpoints.of(files)
                         .readEpochs()
-                        .filter(stored::isCoveredBy)
+                        .filter(epochs -> stored.isCoveredBy(epochs.history()))
                         .isPresent()
                 && (!stored.producersKept()
                         || ProducerSnapshot.read(files.disk(), directory)

@@ -67,24 +67,33 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 : OptionalLong.of(Long.parseLong(lines.get().getLast()));
     }
 
-    /// Kafka's format (version, count, and one `epoch startOffset` line per epoch), followed by a CRC line.
-    public void writeEpochs(LeaderEpochHistory epochs, Sync sync) throws IOException {
-        List<String> lines = new ArrayList<>();
-        lines.add(VERSION);
-        lines.add(Integer.toString(epochs.starts().size()));
+    /// The leader epochs of the batches below `endOffset`, which is 0 if an older release wrote them.
+    public record StoredEpochs(LeaderEpochHistory history, long endOffset) {}
+
+    /// The version, `endOffset owner`, and one `epoch startOffset` line per epoch. Older releases wrote the number of
+    /// epochs in the second line, and do not read the first two.
+    public void writeEpochs(LeaderEpochHistory epochs, long endOffset, Sync sync) throws IOException {
+        List<String> lines = new ArrayList<>(List.of(WITH_OWNER, endOffset + " " + directory.owner()));
         for (LeaderEpochHistory.Start start : epochs.starts()) lines.add(start.epoch() + " " + start.startOffset());
         file(LEADER_EPOCHS).write(lines, sync);
     }
 
-    public Optional<LeaderEpochHistory> readEpochs() throws IOException {
+    /// Empty if the file is missing or damaged, or was written for another partition.
+    public Optional<StoredEpochs> readEpochs() throws IOException {
         Optional<List<String>> lines = file(LEADER_EPOCHS).read();
         if (lines.isEmpty()) return Optional.empty();
+        long endOffset = 0;
+        if (!lines.get().getFirst().equals(VERSION)) {
+            String[] head = lines.get().get(1).split(" ", -1);
+            if (head.length != 2 || !directory.isOwnedBy(head[1])) return Optional.empty();
+            endOffset = Long.parseLong(head[0]);
+        }
         List<LeaderEpochHistory.Start> starts = new ArrayList<>();
         for (String line : lines.get().subList(2, lines.get().size())) {
             String[] words = line.split(" ", -1);
             starts.add(new LeaderEpochHistory.Start(Integer.parseInt(words[0]), Long.parseLong(words[1])));
         }
-        return Optional.of(new LeaderEpochHistory(starts));
+        return Optional.of(new StoredEpochs(new LeaderEpochHistory(starts), endOffset));
     }
 
     /// Rewrites the files that do not have these values on the disk.

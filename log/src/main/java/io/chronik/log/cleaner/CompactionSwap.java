@@ -106,9 +106,10 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
             throws IOException {
         OffsetCheckpoints offsetCheckpoints = OffsetCheckpoints.of(files);
         if (cleanEndOffset > 0) offsetCheckpoints.writeCleanEnd(cleanEndOffset);
-        if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
+        LogCheckpoint after = checkpointAfter(before);
+        if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), after.recoveryPoint(), Sync.BEFORE_RENAME);
         else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));
-        checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
+        after.write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
         files.directory().sync();
         files.disk().delete(files.directory().file(FILE));
     }

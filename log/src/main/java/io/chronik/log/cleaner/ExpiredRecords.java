@@ -2,6 +2,7 @@ package io.chronik.log.cleaner;
 
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.SegmentInfo;
 
 /// How far retention could delete a log if a segment ended at every batch. Replicas roll their segments at
@@ -14,7 +15,20 @@ public record ExpiredRecords(LogView log, LogSettings settings, boolean lags, lo
         if (!settings.retention().enabled()) return Math.min(log.startOffset(), limitOffset);
         long offset = bySize(limitOffset);
         if (offset == limitOffset || settings.retention().ms() < 0) return offset;
-        return log.from(offset)
+        // Records without an intact copy have no known age, and must not stop retention.
+        for (DamagedRange lost : log.damage()) {
+            if (log.awaitsRepair(lost) || lost.toOffset() <= offset) continue;
+            long endOffset = Math.min(lost.fromOffset(), limitOffset);
+            long keptOffset = byTime(offset, endOffset);
+            if (keptOffset < endOffset) return keptOffset;
+            offset = lost.toOffset();
+        }
+        return byTime(offset, limitOffset);
+    }
+
+    private long byTime(long fromOffset, long limitOffset) {
+        if (fromOffset >= limitOffset) return limitOffset;
+        return log.from(fromOffset)
                 .firstAtOrAfter(Math.max(0, nowMs - settings.retention().ms()), limitOffset)
                 .map(LogView.TimestampAndOffset::offset)
                 .orElse(limitOffset);

@@ -115,6 +115,11 @@ public record ProducerEntry(
         return batches.isEmpty() ? RecordBatch.NO_SEQUENCE : batches.getLast().lastSequence;
     }
 
+    /// -1 without batches.
+    long lastBatchOffset() {
+        return batches.isEmpty() ? -1 : batches.getLast().lastOffset;
+    }
+
     long lastTimestampMs() {
         return batches.isEmpty() ? RecordBatch.NO_TIMESTAMP : batches.getLast().timestampMs;
     }

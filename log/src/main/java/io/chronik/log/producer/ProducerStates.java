@@ -359,9 +359,7 @@ public final class ProducerStates {
     }
 
     private boolean isRestored(ProducerEntry entry) {
-        long lastOffset = Math.max(
-                entry.transactions().endedAt(),
-                entry.batches().isEmpty() ? -1 : entry.batches().getLast().lastOffset());
+        long lastOffset = Math.max(entry.transactions().endedAt(), entry.lastBatchOffset());
         return entry.open() == null && lastOffset >= 0 && lastOffset < restoredEndOffset;
     }
 
@@ -425,9 +423,10 @@ public final class ProducerStates {
 
     private void rebuild(ProducerSnapshot before, HeaderReplay log, long endOffset, long nowMs) throws IOException {
         entries.clear();
+        log.files().damage().beforeProducerReplay();
         restore(before, log, endOffset);
         log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));
-        log.files().damage().onProducersKnownBelow(before.offset());
+        log.files().damage().afterProducerReplay(before.offset());
         recount();
     }
 
@@ -442,19 +441,17 @@ public final class ProducerStates {
         List<ProducerEntry> known = all();
         unstable.clear();
         rebuild(before, log, endOffset, nowMs);
-        for (ProducerEntry entry : known) {
-            // The log no longer has any batch of such a producer, so none was missed.
-            boolean isOlder =
-                    !entry.batches().isEmpty() && entry.batches().getLast().lastOffset() < fromOffset;
-            ProducerEntry rebuilt = entries.get(entry.producerId());
-            if (isOlder
-                    && entry.open() == null
-                    && (rebuilt == null
-                            || (rebuilt.open() == null
-                                    && rebuilt.batches().isEmpty()
-                                    && rebuilt.epoch() <= entry.epoch()))) keep(entry);
-        }
+        for (ProducerEntry entry : known) if (isNewer(entry, entries.get(entry.producerId()))) keep(entry);
         recount();
+    }
+
+    /// Whether `known` has batches that a rebuild has not found, because they are deleted or still damaged.
+    private static boolean isNewer(ProducerEntry known, @Nullable ProducerEntry rebuilt) {
+        if (known.batches().isEmpty() || known.open() != null) return false;
+        return rebuilt == null
+                || (rebuilt.open() == null
+                        && rebuilt.epoch() <= known.epoch()
+                        && rebuilt.lastBatchOffset() < known.lastBatchOffset());
     }
 
     /// Batches below `endOffset` were missed and are deleted. They may have continued or ended anything before them.

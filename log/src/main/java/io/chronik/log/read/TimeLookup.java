@@ -27,17 +27,17 @@ final class TimeLookup {
     Optional<TimestampAndOffset> firstAtOrAfter(long timestampMs) throws IOException {
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
-            requireTimes(i);
-            if (state.maxTimestamp(i) < timestampMs) continue;
-            SegmentIndex index = state.files().indexes().of(segments.get(i));
-            long floor = Math.max(index.times().floorOffset(timestampMs), state.startOffset());
-            Optional<TimestampAndOffset> found = scan(i, floor, timestampMs);
+            Optional<TimestampAndOffset> found =
+                    state.maxTimestamp(i) < timestampMs ? Optional.empty() : scan(i, timestampMs);
+            requireTimes(i, found.map(TimestampAndOffset::offset).orElse(limitOffset));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<TimestampAndOffset> scan(int i, long fromOffset, long timestampMs) throws IOException {
+    private Optional<TimestampAndOffset> scan(int i, long timestampMs) throws IOException {
+        SegmentIndex index = state.files().indexes().of(segments.get(i));
+        long fromOffset = Math.max(index.times().floorOffset(timestampMs), state.startOffset());
         try (BatchCursor cursor = state.cursor(i)) {
             cursor.seek(fromOffset);
             cursor.expect(0);
@@ -56,17 +56,14 @@ final class TimeLookup {
         int bestSegment = -1;
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
-            requireTimes(i);
+            requireTimes(i, limitOffset);
             long candidate = isWhole(i) ? state.maxTimestamp(i) : maxOfPart(i);
             if (candidate > best) {
                 best = candidate;
                 bestSegment = i;
             }
         }
-        if (best < 0) return Optional.empty();
-        SegmentIndex index = state.files().indexes().of(segments.get(bestSegment));
-        long floor = Math.max(index.times().floorOffset(best), state.startOffset());
-        return scan(bestSegment, floor, best);
+        return best < 0 ? Optional.empty() : scan(bestSegment, best);
     }
 
     private boolean isWhole(int i) {
@@ -88,20 +85,22 @@ final class TimeLookup {
         return max;
     }
 
-    /// Steps only over damage that has no intact copy, because any other may hold the answer.
+    /// Fails at damaged records, because the wanted one may be among them.
     private boolean nextBatch(BatchCursor cursor, long fromOffset) throws IOException {
         while (cursor.nextFrom(fromOffset) && cursor.baseOffset() < limitOffset) {
             DamagedRange hole = cursor.hole();
             if (hole == null) return true;
-            if (state.awaitsRepair(hole)) throw state.files().damage().failure(hole);
+            if (hole.fromOffset() < hole.toOffset())
+                throw state.files().damage().failure(hole);
         }
         return false;
     }
 
-    /// A segment's largest timestamp and its time index know nothing of its unseen batches.
-    private void requireTimes(int i) {
+    /// A segment's largest timestamp and its time index know nothing of its unseen batches below `endOffset`.
+    private void requireTimes(int i, long endOffset) {
         for (DamagedRange range : state.files().damage().of(segments.get(i))) {
-            if (range.unseen() && state.awaitsRepair(range))
+            long fromOffset = Math.max(range.fromOffset(), state.startOffset());
+            if (range.unseen() && fromOffset < Math.min(endOffset, range.toOffset()))
                 throw state.files().damage().failure(range);
         }
     }

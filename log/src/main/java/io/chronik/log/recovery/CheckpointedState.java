@@ -4,8 +4,8 @@ import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
+import io.chronik.log.checkpoint.OffsetCheckpoints.StoredEpochs;
 import io.chronik.log.cleaner.CompactionSwap;
-import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
@@ -37,6 +37,10 @@ final class CheckpointedState {
     /// The state from the last clean shutdown, if it is newer than the log's own checkpoint.
     private final @Nullable ClosedLog closed;
 
+    private final Optional<ProducerSnapshot> storedProducers;
+    private final Optional<ProducerSnapshot> producersAtStart;
+    private final Optional<StoredEpochs> storedEpochs;
+
     private CheckpointedState(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) {
         this.files = files;
         this.names = names;
@@ -47,6 +51,14 @@ final class CheckpointedState {
         this.closed = ofCleanStop
                 .filter(log -> log.checkpoint().recoveryPoint() > writtenPoint)
                 .orElse(null);
+        // A clean shutdown's state is newer than these two files.
+        this.storedProducers = closed == null
+                ? ifPresent(ProducerSnapshot.FILE, () -> ProducerSnapshot.read(files.disk(), files.directory()))
+                : Optional.empty();
+        this.storedEpochs = closed == null
+                ? ifPresent(OffsetCheckpoints.LEADER_EPOCHS, OffsetCheckpoints.of(files)::readEpochs)
+                : Optional.empty();
+        this.producersAtStart = ifPresent(StartSnapshot.FILE, new StartSnapshot(files)::read);
     }
 
     /// Empty if the log does not exist yet. First completes a compaction swap that was committed before a crash.
@@ -124,20 +136,38 @@ final class CheckpointedState {
         if (closed != null) {
             return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
         }
-        if (!names.contains(ProducerSnapshot.FILE)) return Optional.empty();
-        return ifReadable(() -> ProducerSnapshot.read(files.disk(), files.directory()));
+        return storedProducers;
     }
 
     Optional<ProducerSnapshot> producersAtStart() {
-        return names.contains(StartSnapshot.FILE) ? new StartSnapshot(files).read() : Optional.empty();
+        return producersAtStart;
     }
 
-    Optional<LeaderEpochHistory> epochs() {
-        if (closed != null) return Optional.of(closed.epochs());
-        return names.contains(OffsetCheckpoints.LEADER_EPOCHS)
-                ? ifReadable(OffsetCheckpoints.of(files)::readEpochs)
-                        .filter(epochs -> written.isEmpty() || written.get().isCoveredBy(epochs))
-                : Optional.empty();
+    /// The leader epochs that are known without reading a batch.
+    Optional<StoredEpochs> epochs() {
+        if (closed != null)
+            return Optional.of(
+                    new StoredEpochs(closed.epochs(), closed.checkpoint().recoveryPoint()));
+        if (written.isEmpty()) return storedEpochs;
+        return storedEpochs
+                .filter(stored -> written.get().isCoveredBy(stored.history()))
+                .map(stored -> new StoredEpochs(stored.history(), Math.max(stored.endOffset(), writtenPoint())));
+    }
+
+    /// Durably deletes the files that describe offsets from `endOffset` on, which the log has lost. Other records get
+    /// those offsets, and the next recovery would apply the files to them.
+    void forgetFrom(long endOffset) throws IOException {
+        List<String> stale = new ArrayList<>();
+        if (storedProducers.filter(stored -> stored.offset() > endOffset).isPresent()) stale.add(ProducerSnapshot.FILE);
+        if (producersAtStart.filter(stored -> stored.offset() > endOffset).isPresent()) stale.add(StartSnapshot.FILE);
+        if (storedEpochs.filter(stored -> stored.endOffset() > endOffset).isPresent())
+            stale.add(OffsetCheckpoints.LEADER_EPOCHS);
+        for (String name : stale) files.disk().delete(files.directory().file(name));
+        if (!stale.isEmpty()) files.directory().sync();
+    }
+
+    private <T> Optional<T> ifPresent(String name, Read<T> read) {
+        return names.contains(name) ? ifReadable(read) : Optional.empty();
     }
 
     private interface Read<T> {

@@ -4,6 +4,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.checkpoint.OffsetCheckpoints.StoredEpochs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
@@ -68,10 +69,9 @@ public final class LogRecovery {
     /// `durableOffset`, whatever its own checkpoint says.
     public Recovered run(Optional<ClosedLog> ofCleanStop, long durableOffset) throws IOException {
         Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
-        return known.isPresent()
-                ? recover(known.get(), durableOffset)
-                : new Recovered(
-                        List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers, 0);
+        if (known.isPresent()) return recover(known.get(), durableOffset);
+        files.damage().afterProducerReplay(0);
+        return new Recovered(List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers, 0);
     }
 
     private Recovered recover(CheckpointedState known, long durableOffset) throws IOException {
@@ -82,6 +82,7 @@ public final class LogRecovery {
         segments.run(dropBelow(startOffset, bases, known), durableOffset);
         long endOffset = segments.endOffset();
         LeaderEpochHistory epochs = replay(segments.segments(), startOffset, endOffset, known);
+        known.forgetFrom(endOffset);
         var _ = producers.snapshot(endOffset);
         return new Recovered(
                 segments.segments(),
@@ -130,21 +131,22 @@ public final class LogRecovery {
         if (!files.damage().ranges().isEmpty()) producers.remember(snapshot);
         long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
-        Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
-        long epochsFrom = written.isPresent() ? checkpoint.get().recoveryPoint() : startOffset;
-        // An epoch that started at the recovery point had no records then, and the later batches may be of an older
-        // epoch.
-        Epochs epochs =
-                new Epochs(written.map(history -> history.before(epochsFrom)).orElse(LeaderEpochHistory.EMPTY));
+        StoredEpochs stored = known.epochs().orElse(new StoredEpochs(LeaderEpochHistory.EMPTY, startOffset));
+        long epochsFrom = Math.max(startOffset, stored.endOffset());
+        // An epoch that started at the end had no records then, and the later batches may be of an older epoch.
+        Epochs epochs = new Epochs(stored.history().before(stored.endOffset()));
         long from = Math.min(producersFrom, epochsFrom);
         if (from < endOffset) {
             log.run(from, (buffer, at) -> {
-                epochs.onBatch(buffer, at);
-                if (BatchHeader.lastOffset(buffer, at) >= producersFrom) producers.onAppended(buffer, at, nowMs);
+                long lastOffset = BatchHeader.lastOffset(buffer, at);
+                // A stored epoch has a checksum, and the one in a batch has none.
+                if (lastOffset >= epochsFrom) epochs.onBatch(buffer, at);
+                if (lastOffset >= producersFrom) producers.onAppended(buffer, at, nowMs);
             });
         }
-        if (checkpoint.isEmpty() || checkpoint.get().damage().isEmpty())
-            files.damage().onProducersKnownBelow(producersFrom);
+        boolean isSnapshotComplete =
+                checkpoint.isEmpty() || checkpoint.get().damage().isEmpty();
+        files.damage().afterProducerReplay(isSnapshotComplete ? producersFrom : 0);
         if (producersFrom < log.firstOffset().orElse(endOffset))
             missedEndOffset = Math.min(startOffset, log.firstOffset().orElse(endOffset));
         missedEndOffset = Math.max(missedEndOffset, files.damage().forgottenEndOffset());

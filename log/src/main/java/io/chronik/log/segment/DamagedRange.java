@@ -44,6 +44,10 @@ public record DamagedRange(
                 segmentBaseOffset, fromPosition, toPosition, fromOffset, Math.min(toOffset, endOffset), unseen, cause);
     }
 
+    boolean overlaps(DamagedRange other) {
+        return fromOffset < other.toOffset && other.fromOffset < toOffset;
+    }
+
     boolean touches(DamagedRange other) {
         return segmentBaseOffset == other.segmentBaseOffset
                 && fromPosition <= other.toPosition

@@ -29,8 +29,12 @@ public final class DamagedRanges {
     private final AtomicInteger rewriteCount = new AtomicInteger();
     private long startOffset;
 
-    /// The end of the unseen ranges that are below the start offset, and so are never repaired.
+    /// The end of the missed ranges that are below the start offset, and so are never repaired.
     private long forgottenEndOffset;
+
+    /// The ranges that were unseen when the producer state was built. Null while it is being built. A range that
+    /// becomes unseen later is missing only from the indexes.
+    private @Nullable List<DamagedRange> missed;
 
     public DamagedRanges(TopicIdPartition id) {
         this.id = id;
@@ -123,7 +127,7 @@ public final class DamagedRanges {
 
     private boolean isForgotten(DamagedRange range) {
         if (range.toOffset() > startOffset) return false;
-        if (range.unseen()) forgottenEndOffset = Math.max(forgottenEndOffset, range.toOffset());
+        if (isMissed(range)) forgottenEndOffset = Math.max(forgottenEndOffset, range.toOffset());
         return true;
     }
 
@@ -131,12 +135,25 @@ public final class DamagedRanges {
         return forgottenEndOffset;
     }
 
-    /// The producer state has missed nothing of what was dropped so far below `offset`.
-    public synchronized void onProducersKnownBelow(long offset) {
-        if (forgottenEndOffset <= offset) forgottenEndOffset = 0;
+    /// Whether the producer state may have been built without the right batches of `range`.
+    public synchronized boolean isMissed(DamagedRange range) {
+        return range.unseen()
+                && (missed == null
+                        || range.cause() == DamagedRange.Cause.OUTVOTED
+                        || missed.stream().anyMatch(range::overlaps));
     }
 
-    /// The end of the unseen ranges that were dropped unrepaired since the last call, or 0.
+    public synchronized void beforeProducerReplay() {
+        missed = null;
+    }
+
+    /// The producer state was built from a snapshot that has everything below `knownOffset`, and the later batches.
+    public synchronized void afterProducerReplay(long knownOffset) {
+        missed = ranges.stream().filter(DamagedRange::unseen).toList();
+        if (forgottenEndOffset <= knownOffset) forgottenEndOffset = 0;
+    }
+
+    /// The end of the missed ranges that were dropped unrepaired since the last call, or 0.
     public synchronized long takeForgottenEndOffset() {
         long taken = forgottenEndOffset;
         forgottenEndOffset = 0;

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Damages one of two equal logs, and repairs it from the other.
 class SegmentRepairTest {
@@ -510,6 +511,76 @@ class SegmentRepairTest {
         try (SegmentRepair repair = own.prepare()) {
             assertThat(repair.readAgain(0, 2).isEmpty()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ProducerSnapshot.FILE, LogCheckpoint.FILE})
+    void theStoredEpochsOutweighAFlippedOneWhenAnotherCheckpointIsLost(String lost) throws IOException {
+        Replica peer = new Replica(PLAIN).filled();
+        for (int bit = 0; bit < 3; bit++) {
+            // Given
+            Replica own = new Replica(PLAIN).filled();
+            own.checkpoint();
+
+            // When
+            own.disk.corrupt(own.logs.segment(0), 15, 1 << bit);
+            own.files(lost).forEach(own.disk::remove);
+            own.restart();
+
+            // Then
+            own.assertServesOnly(peer);
+            own.repairFrom(peer, NOW_MS);
+            own.assertEquals(peer);
+        }
+    }
+
+    @Test
+    void checkpointsOfALostEndAreNotAppliedToTheRecordsThatReplaceIt() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        own.append(batch(0));
+        own.append(batch(3));
+        TestLogs.sync(own.log);
+        own.checkpoint();
+        own.files(LogCheckpoint.FILE).forEach(own.disk::remove);
+        Path segment = own.logs.segment(0);
+        own.disk.replace(segment, Arrays.copyOf(own.disk.content(segment), batch(0).sizeInBytes()));
+        own.restart();
+
+        // When
+        own.log.appendAsLeader(batch(6), 6, PartitionLog.Origin.CLIENT, NOW_MS);
+        TestLogs.sync(own.log);
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().epochAt(2)).hasValue(6);
+        assertThat(own.log.appendAsLeader(batch(3), 6, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Appended.class);
+        assertThat(own.log.appendAsLeader(batch(6), 6, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLookupByTimeDoesNotStepOverLostRecords(boolean unseen) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        for (long timeMs : List.of(1L, 3L, 2L)) own.append(Batches.of(timeMs, "v"));
+        TestLogs.sync(own.log);
+        own.flipAt(1);
+        if (unseen) own.restart();
+        own.scrub();
+
+        // When
+        own.log.onNoIntactCopy(own.log.view().damage());
+
+        // Then
+        assertThatThrownBy(() -> own.log.view().firstAtOrAfter(2, 3)).hasMessageContaining("offsets [1, 2)");
+        assertThatThrownBy(() -> own.log.view().maxTimestamp(3)).hasMessageContaining("offsets [1, 2)");
+        assertThat(own.log.view().firstAtOrAfter(1, 3).orElseThrow().offset()).isZero();
+        for (long nowMs : List.of(1L, 2L, 3L))
+            assertThat(own.log.expiredEndOffset(0, 3, false, PLAIN.retention().ms() + nowMs))
+                    .isEqualTo(nowMs == 1 ? 0 : nowMs);
     }
 
     @Test
