@@ -66,7 +66,14 @@ public final class TierSimulation {
                 cluster,
                 "a replica does not catch up",
                 () -> Simulation.anyIncompleteIsr(cluster, cluster.topics().dataCount()));
-        runWhile(cluster, "S8: the copy is not finished", tiers::anyUnfinishedCopy);
+        // A slow store needs longer for a backlog, so the limit applies to each upload.
+        while (tiers.anyUnfinishedCopy().isPresent()) {
+            long copiedCount = tiers.copiedCount();
+            runWhile(
+                    cluster,
+                    "S8: the copy is not finished",
+                    () -> tiers.anyUnfinishedCopy().filter(_ -> tiers.copiedCount() <= copiedCount));
+        }
         runWhile(cluster, "S8: garbage is not collected", tiers::anyGarbage);
         runWhile(cluster, "S8: the log cannot be read", tiers::anyUnreadReplica);
         cluster.oracle().checkAcked();

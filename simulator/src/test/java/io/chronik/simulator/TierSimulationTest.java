@@ -96,6 +96,22 @@ class TierSimulationTest {
     }
 
     @Test
+    void aFlippedEpochIsNotBelievedWhenACheckpointIsDamagedToo() {
+        for (long seed : List.of(1_003_469L, 1_006_319L))
+            assertThatNoException().isThrownBy(() -> TierSimulation.run(seed));
+    }
+
+    @Test
+    void theLastBatchFromBeforeAnUncleanElectionIsRepaired() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_006_960));
+    }
+
+    @Test
+    void aRepairForgetsNoProducerWhoseBatchesItCannotRead() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_010_217));
+    }
+
+    @Test
     void aSeedRunsTheSameWayEveryTime() {
         for (long seed = 0; seed < 4; seed++)
             assertThat(TierSimulation.run(seed)).isEqualTo(TierSimulation.run(seed));

@@ -73,6 +73,12 @@ final class PartitionModel {
         uncleanEpoch = state.uncleanEpoch();
     }
 
+    /// An unclean election has lost the marker of a transaction whose records have expired. As in T5, the replicas that
+    /// still know it stop at the log start.
+    boolean mayHangAt(long startOffset) {
+        return isUnclean() && twin().hasOpenBelow(startOffset);
+    }
+
     boolean isUnclean() {
         return uncleanEpoch != PartitionImage.NEVER;
     }

@@ -42,6 +42,8 @@ public final class SimulatedTiers {
     /// By replica: how far the last read has come.
     private final Map<String, Long> positions = new TreeMap<>();
 
+    private long copiedCount;
+
     public SimulatedTiers(Cluster cluster, long seed, boolean hasQueue) {
         this.hasQueue = hasQueue;
         this.cluster = cluster;
@@ -131,6 +133,15 @@ public final class SimulatedTiers {
         return oracle.anyUnfinishedCopy(sizes.backsUp());
     }
 
+    /// The sum of the highest offsets that the copies have reached.
+    public long copiedCount() {
+        long now = models.stream()
+                .mapToLong(model -> model.copy().log().endOffset())
+                .sum();
+        copiedCount = Math.max(copiedCount, now);
+        return copiedCount;
+    }
+
     public Optional<String> anyGarbage() {
         return bucket.isSettled() ? oracle.anyGarbage() : Optional.of("a request in flight");
     }
@@ -148,7 +159,8 @@ public final class SimulatedTiers {
                 if (replica == null || !models.get(index).isServedBy(replica)) return Optional.of("node " + node);
                 long position = oracle.readOn(replica, positions.getOrDefault(replica.toString(), 0L));
                 positions.put(replica.toString(), position);
-                if (position < models.get(index).twin().lastStableOffset(position))
+                PartitionModel model = models.get(index);
+                if (position < model.twin().lastStableOffset(position) && !model.mayHangAt(position))
                     unread = Optional.of(replica + " at " + position);
             }
         }

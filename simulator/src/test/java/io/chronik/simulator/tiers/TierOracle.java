@@ -308,8 +308,9 @@ final class TierOracle implements SimulatedBucket.Listener {
             long released = releasedEndOffset(partition);
             // A transaction stays open if an unclean election has lost its marker.
             long endOffset = partition.model.twin().lastStableOffset(Math.max(released, log.endOffset()));
-            boolean isCopied =
-                    (log.endOffset() == endOffset && !hasOpenTransaction(partition, log)) || released >= endOffset;
+            boolean isCopied = (log.endOffset() == endOffset && !hasOpenTransaction(partition, log))
+                    || released >= endOffset
+                    || partition.model.mayHangAt(Math.max(released, log.endOffset()));
             boolean isFinished = (enabled || backsUp) ? isCopied : log.isEmpty();
             if (!isFinished || log.mode().isServed() != enabled) return Optional.of(log + " of " + endOffset);
         }

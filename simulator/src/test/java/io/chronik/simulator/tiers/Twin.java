@@ -114,6 +114,11 @@ final class Twin {
         return endOffset();
     }
 
+    /// Whether a transaction that began below `offset` is open.
+    boolean hasOpenBelow(long offset) {
+        return open.values().stream().anyMatch(each -> each.firstOffset < offset);
+    }
+
     long endOffset() {
         return Math.max(truncatedToOffset, entries.isEmpty() ? 0 : entries.getLast().endOffset);
     }
