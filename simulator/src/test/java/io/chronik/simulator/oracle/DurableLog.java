@@ -20,10 +20,8 @@ final class DurableLog {
         Segment(byte[] bytes, boolean mayBeDamaged) {
             this.bytes = bytes;
             // Damage below the log start offset is not repaired.
-            for (int at = 0; at < bytes.length; at++) {
-                at = Batch.parse(bytes, at, 0, batches);
-                if (!mayBeDamaged) break;
-            }
+            int at = Batch.parse(bytes, 0, 0, batches);
+            while (mayBeDamaged && at < bytes.length) at = Math.max(at + 1, Batch.parse(bytes, at, 0, batches));
         }
     }
 

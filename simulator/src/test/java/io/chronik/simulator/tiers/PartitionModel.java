@@ -32,6 +32,10 @@ final class PartitionModel {
     private long maxLogEndOffset;
     private int uncleanEpoch = PartitionImage.NEVER;
     private boolean isRewound;
+    /// The latest leader epoch and high watermark since the unclean election.
+    private int followedEpoch = -1;
+
+    private long followedOffset;
 
     PartitionModel(TopicRules rules) {
         this.rules = rules;
@@ -99,8 +103,15 @@ final class PartitionModel {
         LogView log = leader.log();
         boolean restarts =
                 !isRewound && remote.mode().isServed() && !remote.isEmpty() && log.startOffset() == remote.endOffset();
-        if (!isRewound) twin.truncateTo(commonEnd(log, remote.mode().isServed() ? remote.endOffset() : 0));
+        // A crash can take what the new leader had not synced, as long as it has not committed that.
+        if (leader.leaderEpoch() > followedEpoch) {
+            long endOffset =
+                    Math.max(followedOffset, commonEnd(log, remote.mode().isServed() ? remote.endOffset() : 0));
+            if (!isRewound || endOffset < twin.endOffset()) twin.truncateTo(endOffset);
+        }
         isRewound = true;
+        followedEpoch = Math.max(followedEpoch, leader.leaderEpoch());
+        followedOffset = Math.max(followedOffset, leader.highWatermark());
         for (long offset; (offset = Math.max(twin.endOffset(), log.startOffset())) < leader.highWatermark(); ) {
             twin.add(batches.apply(offset));
         }
