@@ -112,6 +112,16 @@ class TierSimulationTest {
     }
 
     @Test
+    void aRepairWithLateMetadataDoesNotTakeAnUploadForADeletion() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_013_230));
+    }
+
+    @Test
+    void oneCorruptedDownloadDoesNotEndARepair() {
+        assertThatNoException().isThrownBy(() -> TierSimulation.run(1_015_041));
+    }
+
+    @Test
     void aSeedRunsTheSameWayEveryTime() {
         for (long seed = 0; seed < 4; seed++)
             assertThat(TierSimulation.run(seed)).isEqualTo(TierSimulation.run(seed));

@@ -73,6 +73,7 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
                 view.highWatermark(),
                 intact,
                 Sameness.certainEpochAt(log, range.proofOffset()),
+                view.tiered(),
                 batches);
     }
 }

@@ -58,26 +58,30 @@ final class RangeSearch {
     private final PartitionView view;
     private final Sameness sameness;
     private final Set<Integer> silent;
+    private final boolean isLasting;
     private int downloads;
     private long nextOffset;
     private long lowestStartOffset = Long.MAX_VALUE;
     private long confirmedStartOffset;
     private Reason reason = Reason.NO_COPY;
 
-    /// The nodes in `silent` are not asked, and those that do not respond are added.
+    /// The nodes in `silent` are not asked, and those that do not respond are added. A download can be corrupted on
+    /// its way, so a damaged object counts as such only if earlier rounds have failed for some time: `isLasting`.
     RangeSearch(
             Repairs.Context context,
             Partition partition,
             SegmentRepair repair,
             long fromOffset,
             long toOffset,
-            Set<Integer> silent) {
+            Set<Integer> silent,
+            boolean isLasting) {
         this.context = context;
         this.partition = partition;
         this.repair = repair;
         this.fromOffset = fromOffset;
         this.toOffset = toOffset;
         this.silent = silent;
+        this.isLasting = isLasting;
         this.state = context.stateOf(partition.id());
         this.view = partition.view();
         this.nextOffset = toOffset;
@@ -123,8 +127,11 @@ final class RangeSearch {
     }
 
     private Optional<Patch> onResponse(int node, Optional<RangeCopy> response) {
-        lowestStartOffset =
-                Math.min(lowestStartOffset, response.map(RangeCopy::startOffset).orElse(0L));
+        // A node that has not heard of the tiering yet must not take an upload for a deletion.
+        long startOffset = response.filter(copy -> view.tiered() || !copy.tiered())
+                .map(RangeCopy::startOffset)
+                .orElse(0L);
+        lowestStartOffset = Math.min(lowestStartOffset, startOffset);
         response.ifPresent(copy -> confirmedStartOffset =
                 Math.max(confirmedStartOffset, copy.start().confirmedOffset()));
         if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
@@ -137,7 +144,7 @@ final class RangeSearch {
         boolean lacks = unproven || copy.intactOffset() == RangeCopy.NOWHERE;
         if (lacks && state.isCandidate(node) && fromOffset >= view.highWatermark()) return missed(Reason.UNCOMMITTED);
         // What a tiered replica has deleted is uploaded or expired, and the metadata is about to say which.
-        boolean awaitsMetadata = view.tiered()
+        boolean awaitsMetadata = (view.tiered() || copy.tiered())
                 && copy.startOffset() > fromOffset
                 && fromOffset >= view.remote().endOffset();
         return missed(unproven || awaitsMetadata ? Reason.UNDECIDED : Reason.NO_COPY);
@@ -196,6 +203,7 @@ final class RangeSearch {
                     remote.mode().isServed() ? remote.endOffset() : 0,
                     fromOffset,
                     -1,
+                    false,
                     patch.batches());
             patch = Patch.of(fromOffset, end, sameness.proven(copy));
             return patch.isEmpty() ? readAgain() : found(patch, true);
@@ -205,7 +213,7 @@ final class RangeSearch {
                         .thenComposeAsync(
                                 ready -> download(ready && ++downloads < MAX_DOWNLOADS), context.diskReaders());
         } catch (LogDamaged alsoThere) {
-            return readAgain();
+            if (isLasting) return readAgain();
         } catch (IOException | OffsetOutOfRange retried) {
             // The next round sees a newer copy.
         }

@@ -34,6 +34,7 @@ final class RepairRound {
     private final Repairs.Context context;
     private final Partition partition;
     private final Skip skip;
+    private final boolean isLasting;
     private final AtomicLong transferredBytes;
     private final Set<Integer> silent = new HashSet<>();
 
@@ -46,10 +47,13 @@ final class RepairRound {
     private long skippedInSegment;
     private long deletedOffset;
 
-    RepairRound(Repairs.Context context, Partition partition, Skip skip, AtomicLong transferredBytes) {
+    /// See [RangeSearch] for `isLasting`.
+    RepairRound(
+            Repairs.Context context, Partition partition, Skip skip, boolean isLasting, AtomicLong transferredBytes) {
         this.context = context;
         this.partition = partition;
         this.skip = skip;
+        this.isLasting = isLasting;
         this.transferredBytes = transferredBytes;
     }
 
@@ -114,7 +118,7 @@ final class RepairRound {
             long from = Math.max(
                     Math.max(offset, range.fromOffset()), partition.view().log().startOffset());
             if (from >= range.toOffset()) continue;
-            var search = new RangeSearch(context, partition, repair, from, range.toOffset(), silent).run();
+            var search = new RangeSearch(context, partition, repair, from, range.toOffset(), silent, isLasting).run();
             var _ = search.whenCompleteAsync(
                     (_, _) -> attempt(written, () -> fill(repair, apply(repair, range, from, search.join()), written)),
                     context.diskReaders());

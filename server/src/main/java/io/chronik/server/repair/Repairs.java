@@ -42,6 +42,9 @@ public final class Repairs {
     /// Without an intact copy, the pause grows to this many timeouts.
     private static final int LONGEST_PAUSE_FACTOR = 10;
 
+    /// The object store has been asked several times after this many timeouts.
+    private static final int LASTING_FACTOR = 2;
+
     /// A replica resigns at most once in this many timeouts, because the others may be no better off.
     private static final int RESIGN_PAUSE_FACTOR = 20;
 
@@ -76,6 +79,7 @@ public final class Repairs {
     /// A replica that has damage, or whose checkpoints are to be checked.
     private static final class Entry {
         final Partition partition;
+        final long sinceMs;
 
         /// Bounded by the operator's requests in flight.
         final Queue<SkipRequest> skips = new ArrayDeque<>();
@@ -85,8 +89,9 @@ public final class Repairs {
         boolean watched;
         Lane.Timer retry = () -> {};
 
-        Entry(Partition partition) {
+        Entry(Partition partition, long sinceMs) {
             this.partition = partition;
+            this.sinceMs = sinceMs;
         }
     }
 
@@ -147,7 +152,7 @@ public final class Repairs {
     }
 
     private Entry entryOf(Partition partition) {
-        return entries.computeIfAbsent(partition, Entry::new);
+        return entries.computeIfAbsent(partition, _ -> new Entry(partition, context.lane.nowMs()));
     }
 
     private void onDue(Entry entry) {
@@ -188,8 +193,13 @@ public final class Repairs {
             waiting.remove();
             entry.retry.cancel();
             SkipRequest skip = entry.skips.poll();
+            boolean isLasting = context.lane.nowMs() - entry.sinceMs >= (long) LASTING_FACTOR * context.timeoutMs;
             RepairRound round = new RepairRound(
-                    context, entry.partition, skip == null ? RepairRound.Skip.NONE : skip.offsets, transferredBytes);
+                    context,
+                    entry.partition,
+                    skip == null ? RepairRound.Skip.NONE : skip.offsets,
+                    isLasting,
+                    transferredBytes);
             var _ = round.run()
                     .whenCompleteAsync(
                             (_, failure) -> {

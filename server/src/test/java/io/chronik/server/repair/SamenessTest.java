@@ -49,7 +49,7 @@ class SamenessTest {
         ByteBuffer batch = Batches.of(1, "v").buffer();
         BatchHeader.assign(batch, 1, epoch);
         RangeCopy copy = RangeCopy.decode(
-                        new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, batch).encode())
+                        new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, batch).encode())
                 .orElseThrow();
 
         // When
