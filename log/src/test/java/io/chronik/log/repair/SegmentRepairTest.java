@@ -46,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Damages one of two equal logs, and repairs it from the other.
 class SegmentRepairTest {
@@ -513,18 +512,18 @@ class SegmentRepairTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {ProducerSnapshot.FILE, LogCheckpoint.FILE})
-    void theStoredEpochsOutweighAFlippedOneWhenAnotherCheckpointIsLost(String lost) throws IOException {
+    @Test
+    void theStoredEpochsOutweighAFlippedOneWhenAnotherCheckpointIsLost() throws IOException {
         Replica peer = new Replica(PLAIN).filled();
-        for (int bit = 0; bit < 3; bit++) {
+        for (int variant = 0; variant < 6; variant++) {
             // Given
             Replica own = new Replica(PLAIN).filled();
             own.checkpoint();
 
             // When
-            own.disk.corrupt(own.logs.segment(0), 15, 1 << bit);
-            own.files(lost).forEach(own.disk::remove);
+            own.disk.corrupt(own.logs.segment(0), 15, 1 << (variant / 2));
+            own.files(variant % 2 == 0 ? ProducerSnapshot.FILE : LogCheckpoint.FILE)
+                    .forEach(own.disk::remove);
             own.restart();
 
             // Then
@@ -560,9 +559,32 @@ class SegmentRepairTest {
                 .isInstanceOf(AppendResult.Duplicate.class);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLookupByTimeDoesNotStepOverLostRecords(boolean unseen) throws IOException {
+    @Test
+    void damageThatOnlyAnIndexHasMissedErasesNoProducer() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN).filled();
+        own.checkpoint();
+        own.flipAt(8);
+        own.files("index").forEach(own.disk::remove);
+        own.restart();
+        own.scrub();
+        assertThat(own.log.view().damage()).singleElement().matches(DamagedRange::unseen);
+
+        // When
+        own.log.advanceStartOffset(20);
+
+        // Then
+        assertThat(own.log.appendAsLeader(batch(0), 5, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    @Test
+    void aLookupByTimeDoesNotStepOverLostRecords() throws IOException {
+        lookUpAcrossDamage(false);
+        lookUpAcrossDamage(true);
+    }
+
+    private static void lookUpAcrossDamage(boolean unseen) throws IOException {
         // Given
         Replica own = new Replica(PLAIN);
         for (long timeMs : List.of(1L, 3L, 2L)) own.append(Batches.of(timeMs, "v"));

@@ -40,7 +40,7 @@ class AimedMutantsTest {
                         mutant(
                                 "a gap among deleted segments is a loss",
                                 "DamagedRanges",
-                                "forgottenEndOffset <= offset",
+                                "forgottenEndOffset <= knownOffset",
                                 "false"),
                         REPAIR,
                         "aDeletedSegmentThatComesBackErasesNoProducer"),
@@ -104,10 +104,34 @@ class AimedMutantsTest {
                         mutant(
                                 "a repair keeps the producer state",
                                 "RepairDriver",
-                                "if (unseen.isEmpty()) return;",
+                                "if (missed.isEmpty()) return;",
                                 "if (true) return;"),
                         REPAIR,
                         "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
+                aimed(
+                        mutant("checkpoints outlive a lost end", "LogRecovery", "known.forgetFrom(endOffset);", ""),
+                        REPAIR,
+                        "checkpointsOfALostEndAreNotAppliedToTheRecordsThatReplaceIt"),
+                aimed(
+                        mutant("a batch overrides a stored epoch", "LogRecovery", "lastOffset >= epochsFrom", "true"),
+                        REPAIR,
+                        "theStoredEpochsOutweighAFlippedOneWhenAnotherCheckpointIsLost"),
+                aimed(
+                        mutant(
+                                "a lookup steps over damage",
+                                "TimeLookup",
+                                "hole.fromOffset() < hole.toOffset()",
+                                "false"),
+                        REPAIR,
+                        "aLookupByTimeDoesNotStepOverLostRecords"),
+                aimed(
+                        mutant(
+                                "producers miss what an index has missed",
+                                "DamagedRanges",
+                                "missed.stream().anyMatch(range::overlaps)",
+                                "true"),
+                        REPAIR,
+                        "damageThatOnlyAnIndexHasMissedErasesNoProducer"),
                 aimed(
                         mutant("a repair keeps the leader epochs", "RepairDriver", "extent.onRepaired(done);", ""),
                         REPAIR,
@@ -116,7 +140,7 @@ class AimedMutantsTest {
                         mutant(
                                 "an incomplete snapshot outlives the repair",
                                 "RepairDriver",
-                                "unseen.isPresent() || !done.left().isEmpty()",
+                                "missed.isPresent() || !done.left().isEmpty()",
                                 "false"),
                         REPAIR,
                         "aPowerCutAtAnyStepOfARepairLosesNothing"),
