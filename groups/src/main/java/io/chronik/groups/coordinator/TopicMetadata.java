@@ -42,18 +42,18 @@ final class TopicMetadata {
                     .toList();
         }
 
-        /// Only the deletions, in which each of `hidden` has a name that no topic can have.
-        MetadataDelta deletionsWithoutNamesOf(Set<DeletedTopic> hidden) {
+        /// Only the deletions, without those of `hidden`.
+        MetadataDelta deletionsWithout(Set<DeletedTopic> hidden) {
+            List<DeletedTopic> shown =
+                    deleted().stream().filter(topic -> !hidden.contains(topic)).toList();
             MetadataDelta before =
                     new MetadataDelta.Builder().setImage(MetadataImage.EMPTY).build();
-            for (DeletedTopic topic : deleted()) {
-                String name = hidden.contains(topic) ? topic.name() + " (in the trash)" : topic.name();
-                before.replay(new TopicRecord().setName(name).setTopicId(topic.id()));
-            }
+            shown.forEach(topic ->
+                    before.replay(new TopicRecord().setName(topic.name()).setTopicId(topic.id())));
             MetadataDelta deletions = new MetadataDelta.Builder()
                     .setImage(before.apply(MetadataProvenance.EMPTY))
                     .build();
-            deleted().forEach(topic -> deletions.replay(new RemoveTopicRecord().setTopicId(topic.id())));
+            shown.forEach(topic -> deletions.replay(new RemoveTopicRecord().setTopicId(topic.id())));
             return deletions;
         }
     }

@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -56,6 +58,7 @@ final class TrashedOffsets {
         CompletableFuture<Void> waiting;
         synchronized (this) {
             boolean changed = next.trash() != image.trash();
+            if (changed) dropFromShareGroups(retiredIds(image, next));
             image = next;
             if (changed) moveAll();
             waiting = nextImage;
@@ -65,8 +68,8 @@ final class TrashedOffsets {
     }
 
     /// Passes the step to `next` on to the library, which may block. The library deletes the offsets under a
-    /// deleted topic's name, also in a partition that has missed their move. So that part of it is not told
-    /// the names of topics that went into the trash.
+    /// deleted topic's name, also in a partition that has missed their move, and takes the topic out of its share
+    /// groups. So that part of it is not told of topics that went into the trash.
     void updateLibrary(TopicMetadata.Step step, ClusterImage next) {
         List<DeletedTopic> trashed = step.deleted().stream()
                 .filter(topic -> next.trash().currentIds().containsKey(topic.id()))
@@ -79,7 +82,7 @@ final class TrashedOffsets {
         runtime.onMetadataUpdate(
                 new KRaftCoordinatorMetadataDelta(step.delta()), new KRaftCoordinatorMetadataImage(step.image()));
         moveAll(); // For a partition that has missed the move.
-        library.onMetadataUpdate(step.deletionsWithoutNamesOf(Set.copyOf(trashed)), step.image());
+        library.onMetadataUpdate(step.deletionsWithout(Set.copyOf(trashed)), step.image());
     }
 
     /// A transaction with offsets in `partition` has ended, so deferred keys may move now.
@@ -122,6 +125,29 @@ final class TrashedOffsets {
 
     synchronized void close() {
         nextImage.completeExceptionally(Errors.NOT_COORDINATOR.exception());
+    }
+
+    /// The ids that no restore can bring back any more, because their topics were purged or have new ones.
+    private static Set<Uuid> retiredIds(ClusterImage before, ClusterImage after) {
+        return Stream.concat(before.trash().topics().keySet().stream(), after.trash().currentIds().keySet().stream())
+                .filter(id -> exists(before, id) && !exists(after, id))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean exists(ClusterImage image, Uuid id) {
+        return image.topic(id).isPresent() || image.trash().topic(id).isPresent();
+    }
+
+    /// A partition that misses this keeps the ids until their groups are deleted. No request shows them.
+    private void dropFromShareGroups(Set<Uuid> topicIds) {
+        if (topicIds.isEmpty()) return;
+        try {
+            var _ = LibraryOffsets.runtime(library)
+                    .scheduleWriteAllOperation(
+                            "drop-share-topics", shard -> shard.maybeCleanupShareGroupState(topicIds));
+        } catch (NotCoordinatorException shutDown) {
+            // As for a partition that is loading.
+        }
     }
 
     private synchronized void moveAll() {

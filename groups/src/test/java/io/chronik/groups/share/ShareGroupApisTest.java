@@ -9,10 +9,13 @@ import io.chronik.groups.coordinator.InMemoryShareStates;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TrashCommand;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -31,6 +34,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShareGroupApisTest {
     private static final String GROUP = "workers";
@@ -226,6 +231,73 @@ class ShareGroupApisTest {
         assertThat(server.shares.startOffsets).isEmpty();
         assertThat(usedBytes).isPositive();
         assertThat(server.memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void aGroupWithoutMembersListsAnUndeletedTopicAndDeletesItsStates() {
+        // Given
+        reset(0, 30);
+        trashOrders();
+        // When
+        server.metadata.apply(new TrashCommand.RestoreTopic(orders, orders, "orders", new TreeMap<>()));
+        // Then
+        eventually(() -> listedTopics().contains("orders"));
+        assertThat(deleteGroup()).isZero();
+        assertThat(server.shares.startOffsets).isEmpty();
+    }
+
+    @Test
+    void aGroupThatIsDeletedLeavesNoStateInTheTrash() {
+        reset(0, 30);
+        trashOrders();
+
+        assertThat(deleteGroup()).isZero();
+
+        assertThat(server.shares.startOffsets).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGroupForgetsATopicThatIsPurgedOrGetsANewId(boolean purges) {
+        // Given
+        reset(0, 30);
+        long usedBytes = server.memory.usedBytes();
+        trashOrders();
+        // When
+        server.metadata.apply(
+                purges
+                        ? new TrashCommand.PurgeTopic(orders)
+                        : new TrashCommand.RestoreTopic(orders, Uuid.randomUuid(), "other", new TreeMap<>()));
+        // Then
+        eventually(() -> server.memory.usedBytes() < usedBytes);
+    }
+
+    private void trashOrders() {
+        server.metadata.apply(new TrashCommand.TrashTopic(orders, 1));
+        eventually(() -> listedTopics().isEmpty());
+    }
+
+    private List<String> listedTopics() {
+        var request = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(GROUP)
+                        .setTopics(null)));
+        return server
+                .ask(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, request, DescribeShareGroupOffsetsResponseData.class)
+                .groups()
+                .getFirst()
+                .topics()
+                .stream()
+                .map(topic -> topic.topicName())
+                .toList();
+    }
+
+    private static void eventually(BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadlineNs).isNegative();
+            Thread.onSpinWait();
+        }
     }
 
     @Test
