@@ -16,6 +16,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.server.Node;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.coordinator.ShareStateAdmin;
 import io.chronik.server.feature.Features;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
@@ -91,6 +92,10 @@ final class LocalNode implements AutoCloseable {
 
     ClusterImage image() {
         return node.context().image();
+    }
+
+    ShareStateAdmin shareStates() {
+        return node.context().cluster().coordinators().shareStates();
     }
 
     List<String> findings() {

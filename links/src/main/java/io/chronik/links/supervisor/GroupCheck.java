@@ -32,7 +32,7 @@ record GroupCheck(LocalGroups local) {
                     groups.stream().filter(group -> !there.containsKey(group)).toList();
             Map<String, Set<String>> sharing = new HashMap<>();
             for (String group : reader.shareGroups()) {
-                for (String topic : reader.topicsOfShareGroup(group))
+                for (String topic : reader.topicsOfShareGroup(group, ends.keySet()))
                     sharing.computeIfAbsent(topic, _ -> new TreeSet<>()).add(group);
             }
             return topic -> Stream.of(

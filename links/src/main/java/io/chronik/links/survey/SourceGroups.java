@@ -46,15 +46,25 @@ public record SourceGroups(SourceConnection source) {
         return names(SourceGroups::isShareGroup);
     }
 
-    /// The topics in which a share group has a start offset.
-    public Set<String> topicsOfShareGroup(String group) {
-        var result = source.admin()
-                .listShareGroupOffsets(
-                        Map.of(group, new ListShareGroupOffsetsSpec()),
-                        new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
-        return source.await(result.partitionsToOffsetInfo(group)).keySet().stream()
+    /// The topics of `partitions` in which a share group may have progress. The group's own list is no proof: the
+    /// admin client leaves out a partition that has an error, and earlier releases leave out an undeleted topic.
+    /// So each partition is also requested by name, and counts unless the source says that it has no start offset.
+    public Set<String> topicsOfShareGroup(String group, Set<TopicPartition> partitions) {
+        var listed = shareOffsets(group, new ListShareGroupOffsetsSpec());
+        var named = shareOffsets(group, new ListShareGroupOffsetsSpec().topicPartitions(partitions));
+        return partitions.stream()
+                .filter(partition ->
+                        listed.containsKey(partition) || !named.containsKey(partition) || named.get(partition) != null)
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
+    }
+
+    /// A partition without a start offset has the value null.
+    private Map<TopicPartition, ?> shareOffsets(String group, ListShareGroupOffsetsSpec spec) {
+        var options = new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS);
+        return source.await(source.admin()
+                .listShareGroupOffsets(Map.of(group, spec), options)
+                .partitionsToOffsetInfo(group));
     }
 
     /// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
