@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.TiersImage;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,8 @@ public record ClusterImage(
         LinksImage links,
         RecoveryImage recovery,
         TrashImage trash,
-        TiersImage tiers) {
+        TiersImage tiers,
+        PMap<Uuid, AwaitedGroups> awaitedGroups) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -61,7 +63,8 @@ public record ClusterImage(
                 LinksImage.EMPTY,
                 RecoveryImage.NONE,
                 TrashImage.EMPTY,
-                TiersImage.EMPTY);
+                TiersImage.EMPTY,
+                HashTreePMap.empty());
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -200,6 +203,12 @@ public record ClusterImage(
     ClusterImage with(TiersImage changed) {
         ImageDraft next = new ImageDraft(this);
         next.tiers = changed;
+        return next.build();
+    }
+
+    ClusterImage withAwaitedGroups(PMap<Uuid, AwaitedGroups> changed) {
+        ImageDraft next = new ImageDraft(this);
+        next.awaitedGroups = changed;
         return next.build();
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public sealed interface Command
                 Command.AddPartitions,
                 Command.AllocateProducerIds,
                 Command.AssignPartition,
+                Command.AwaitGroups,
                 Command.BeginShutdown,
                 Command.CreateTopic,
                 Command.DeleteTopic,
@@ -59,6 +61,9 @@ public sealed interface Command
 
     /// Deletes a topic with its partitions and configs.
     record DeleteTopic(Uuid topicId) implements Command {}
+
+    /// Sets or replaces a topic's mark. The topic may be in the trash, or about to be created.
+    record AwaitGroups(Uuid topicId, AwaitedGroups groups) implements Command {}
 
     /// Sets and removes dynamic configs of one topic, group or node. A BROKER resource with an empty name is the
     /// cluster-wide default.

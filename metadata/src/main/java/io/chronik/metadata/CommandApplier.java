@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.base.Invariant;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -20,7 +21,10 @@ final class CommandApplier {
                 image.without(topic(image, id))
                         .with(image.links().withoutTopic(id))
                         .with(image.trash().without(id))
-                        .with(image.tiers().withoutTopic(id));
+                        .with(image.tiers().withoutTopic(id))
+                        .withAwaitedGroups(image.awaitedGroups().minus(id));
+            case Command.AwaitGroups(Uuid id, AwaitedGroups groups) ->
+                image.withAwaitedGroups(image.awaitedGroups().plus(id, groups));
             case Command.SetConfig set -> setConfig(image, set);
             case Command.AllocateProducerIds ids -> allocateProducerIds(image, ids);
             case Command.AddNode(NodeImage node) -> addNode(image, node);

@@ -104,7 +104,7 @@ public record ImageDelta(
         private void note(Command command) {
             switch (command) {
                 case BalancingCommand _, RecoveryCommand _ -> {}
-                case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _ -> {}
+                case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _, Command.AwaitGroups _ -> {}
                 case SecurityCommand _ -> security = true;
                 case TierCommand.SetRemoteLog set -> {
                     if (image.topic(set.topicId()).isPresent()) partition(set.topicId(), set.partition());

@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.TiersImage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -24,6 +25,7 @@ final class ImageDraft {
     RecoveryImage recovery;
     TrashImage trash;
     TiersImage tiers;
+    PMap<Uuid, AwaitedGroups> awaitedGroups;
 
     ImageDraft(ClusterImage image) {
         appliedIndex = image.appliedIndex();
@@ -40,6 +42,7 @@ final class ImageDraft {
         recovery = image.recovery();
         trash = image.trash();
         tiers = image.tiers();
+        awaitedGroups = image.awaitedGroups();
     }
 
     ClusterImage build() {
@@ -57,6 +60,7 @@ final class ImageDraft {
                 links,
                 recovery,
                 trash,
-                tiers);
+                tiers,
+                awaitedGroups);
     }
 }

@@ -42,6 +42,7 @@ public final class ImageSnapshot {
         RecoveryCommand.snapshot(image.recovery(), out);
         TrashSnapshot.write(image.trash(), out);
         TierCommand.snapshot(image.tiers(), out);
+        new TreeMap<>(image.awaitedGroups()).forEach((id, groups) -> out.accept(new Command.AwaitGroups(id, groups)));
     }
 
     /// Splits the creation of a topic of any size into commands that each fit in one record of the log.

@@ -41,8 +41,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short TIERS = 7;
 
     /// Eligible leader replicas, and elections that compare logs. An older leader would commit records that those
-    /// replicas lack. Also cuts and merged objects in backups, more notations of due times, and what links
-    /// remember.
+    /// replicas lack. Also cuts and merged objects in backups, more notations of due times, what links
+    /// remember, and the topics that await their groups.
     public static final short FAULT_TOLERANCE = 8;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -56,7 +56,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
-            case LinkCommand.TrackLinkOffsets _ -> FAULT_TOLERANCE;
+            case LinkCommand.TrackLinkOffsets _, Command.AwaitGroups _ -> FAULT_TOLERANCE;
             case LinkCommand.SetMirror set when set.mirror().state().hasComparison() -> FAULT_TOLERANCE;
             case LinkCommand _, TrashCommand _ -> OPERATIONS;
             case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;

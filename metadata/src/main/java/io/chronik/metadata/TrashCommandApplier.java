@@ -9,12 +9,14 @@ import io.chronik.metadata.TrashCommand.RecordTransactionOutcome;
 import io.chronik.metadata.TrashCommand.RestoreTopic;
 import io.chronik.metadata.TrashCommand.SetTrashedPartitions;
 import io.chronik.metadata.TrashCommand.TrashTopic;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.pcollections.PMap;
 
 /// Applies a [TrashCommand] to the image.
 final class TrashCommandApplier {
@@ -27,7 +29,8 @@ final class TrashCommandApplier {
             case RestoreTopic restore -> restoreTopic(image, restore);
             case PurgeTopic(Uuid id) ->
                 image.with(trash.without(trashed(trash, id).id()))
-                        .with(image.tiers().withoutTopic(id));
+                        .with(image.tiers().withoutTopic(id))
+                        .withAwaitedGroups(image.awaitedGroups().minus(id));
             case SetTrashedPartitions set -> image.with(setPartitions(trash, set));
             case DropTrashedReplicas(int node) -> image.with(dropReplicas(trash, node));
             case RecordTransactionOutcome ended -> image.with(recordOutcome(trash, ended));
@@ -57,6 +60,7 @@ final class TrashCommandApplier {
                         topic.name(), id, delete.deletedMs(), topic.partitions(), new TreeMap<>(configs), link));
         return CommandApplier.to(image, new Command.DeleteTopic(id))
                 .with(image.tiers())
+                .withAwaitedGroups(image.awaitedGroups())
                 .with(append(trash, id, new TopicDeletion(id, topic.name(), delete.deletedMs(), lastEpoch + 1)));
     }
 
@@ -71,7 +75,11 @@ final class TrashCommandApplier {
         TrashedTopic topic = trashed(trash, restore.topicId());
         Command create =
                 new Command.CreateTopic(restore.name(), restore.restoredId(), topic.partitions(), restore.configs());
+        PMap<Uuid, AwaitedGroups> awaited = image.awaitedGroups();
+        AwaitedGroups mark = awaited.get(topic.id());
         return CommandApplier.to(image, create)
+                .withAwaitedGroups(
+                        mark == null ? awaited : awaited.minus(topic.id()).plus(restore.restoredId(), mark))
                 .with(image.tiers().moved(topic.id(), restore.restoredId()))
                 .with(trash.without(topic.id()).with(restore.restoredId(), trash.deletionsOf(topic.id())));
     }

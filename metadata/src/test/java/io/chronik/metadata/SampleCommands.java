@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,8 +28,10 @@ final class SampleCommands {
                         SampleBalancing.all(),
                         SampleTrash.all(),
                         SampleTiers.all(),
-                        withEligibleReplicas())
-                .flatMap(List::stream)
+                        withEligibleReplicas(),
+                        List.of(new Command.AwaitGroups(
+                                ORDERS, new AwaitedGroups(7, List.of("chronik.due", "send-at")))))
+                .<Command>flatMap(List::stream)
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.chronik.queues;
 
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.base.Lazy;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.queues.deadletter.DeadLetterResumption;
 import io.chronik.queues.deadletter.DeadLetters;
@@ -142,9 +143,11 @@ final class DeadLetterService implements HoldSource {
         return hasLedger ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
     }
 
-    private boolean mayHold() {
+    private boolean mayHold(Partition partition) {
+        ClusterImage image = cluster().metadata().image();
         return !uses().isEmpty()
-                || cluster().metadata().image().tiers().restores().isUnfinished();
+                || image.tiers().restores().isUnfinished()
+                || image.awaitedGroups().containsKey(partition.id().topicId());
     }
 
     @Override
@@ -154,22 +157,22 @@ final class DeadLetterService implements HoldSource {
 
     @Override
     public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
-        return mayHold() ? retention.get().holds(partition, wanted) : NOTHING_HELD;
+        return mayHold(partition) ? retention.get().holds(partition, wanted) : NOTHING_HELD;
     }
 
     @Override
     public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
-        return mayHold() ? retention.get().preview(partition, wanted) : NOTHING_HELD;
+        return mayHold(partition) ? retention.get().preview(partition, wanted) : NOTHING_HELD;
     }
 
     @Override
     public boolean needsLocalLog() {
-        return mayHold() && retention.get().needsLocalLog();
+        return !uses().isEmpty() && retention.get().needsLocalLog();
     }
 
     @Override
     public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
-        return mayHold()
+        return mayHold(partition)
                 ? retention.get().beforeRemoval(partition, endOffset, cause)
                 : HoldSource.super.beforeRemoval(partition, endOffset, cause);
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,13 +19,7 @@ class PromotedQueueTest {
                 LocalNode target = new LocalNode(directory.resolve("target"))) {
             // Given
             source.createTopic("jobs", Map.of());
-            var job = new ProducerRecord<String, String>("jobs", "remind");
-            job.headers()
-                    .add(
-                            "chronik.due",
-                            Long.toString(System.currentTimeMillis() + 3_600_000)
-                                    .getBytes(UTF_8));
-            await(source.producer(Map.of()).send(job));
+            sendJob(source, "jobs", "chronik.due");
             target.output("group config workers -c chronik.share.delay.enable=true");
             target.output(
                     "link create old --source " + source.properties(Map.of()).get("bootstrap.servers"));
@@ -38,5 +33,115 @@ class PromotedQueueTest {
                     .containsPattern("delayed_jobs +workers +0 +[1-9]\\d* B +[1-9]"));
             assertThat(target.read("jobs")).containsExactly("0=remind");
         }
+    }
+
+    @Test
+    void delayedJobsAreHeldWithoutTheLinkAndWithoutAGroupUntilOneTakesOver(@TempDir Path directory) {
+        try (LocalNode source = new LocalNode(directory.resolve("source"));
+                LocalNode target = new LocalNode(directory.resolve("target"))) {
+            // Given
+            source.createTopic("jobs", Map.of());
+            sendJob(source, "jobs", "chronik.due");
+            createQueue(source, "mails", "send-at");
+            target.output(
+                    "link create old --source " + source.properties(Map.of()).get("bootstrap.servers"));
+
+            // When
+            target.output("link promote old --wait 60s");
+            target.output("link delete old");
+
+            // Then
+            assertHeld(target, "jobs");
+            assertHeld(target, "mails");
+            target.output("group config workers -c chronik.share.delay.enable=true");
+            reset(target, "jobs", 1);
+            eventually(() -> assertThat(target.read("jobs")).isEmpty());
+        }
+    }
+
+    @Test
+    void aForcedPromotionKnowsTheDueHeadersOfASourceThatIsGone(@TempDir Path directory) {
+        try (LocalNode target = new LocalNode(directory.resolve("target"), "chronik.link.sync.interval.ms=20")) {
+            // Given
+            try (LocalNode source = new LocalNode(directory.resolve("source"))) {
+                createQueue(source, "mails", "send-at");
+                target.output("link create old --source "
+                        + source.properties(Map.of()).get("bootstrap.servers"));
+                eventually(() -> assertThat(target.read("mails")).isNotEmpty());
+                eventually(() -> assertThat(target.image().awaitedGroups()).isNotEmpty());
+            }
+
+            // When
+            target.output("link promote old --force");
+
+            // Then
+            assertHeld(target, "mails");
+        }
+    }
+
+    @Test
+    void aQueueThatIsRestoredIntoAnotherClusterHoldsItsJobsAlsoUnderANewName(@TempDir Path directory) {
+        String url = "file://" + directory.resolve("store");
+        try (LocalNode source = new LocalNode(
+                        directory.resolve("source"), "chronik.storage.url=" + url, "chronik.backup.enable=true");
+                LocalNode target = new LocalNode(directory.resolve("target"))) {
+            // Given
+            createQueue(source, "mails", "send-at");
+            source.output("backup now");
+
+            // When
+            target.output("topic restore mails --from " + url);
+            target.output("topic delete mails");
+            target.output("topic restore mails --as letters");
+
+            // Then
+            assertHeld(target, "letters");
+        }
+    }
+
+    @Test
+    void dueHeadersThatAreTooLongForTheMetadataAreReported(@TempDir Path directory) {
+        try (LocalNode source = new LocalNode(directory.resolve("source"));
+                LocalNode target = new LocalNode(directory.resolve("target"))) {
+            createQueue(source, "mails", "x".repeat(1_001));
+
+            target.output(
+                    "link create old --source " + source.properties(Map.of()).get("bootstrap.servers"));
+
+            eventually(
+                    () -> assertThat(target.run("link", "status", "old").out()).contains("due headers exceed"));
+            assertThat(target.image().awaitedGroups()).isEmpty();
+        }
+    }
+
+    private static void createQueue(LocalNode node, String topic, String dueHeader) {
+        node.createTopic(topic, Map.of());
+        sendJob(node, topic, dueHeader);
+        node.output(
+                "group config workers -c chronik.share.delay.enable=true -c chronik.share.delay.header=" + dueHeader);
+        reset(node, topic, 0);
+    }
+
+    private static void reset(LocalNode node, String topic, long offset) {
+        eventually(() -> await(node.admin
+                .alterShareGroupOffsets("workers", Map.of(new TopicPartition(topic, 0), offset))
+                .all()));
+    }
+
+    private static void sendJob(LocalNode node, String topic, String dueHeader) {
+        var job = new ProducerRecord<String, String>(topic, "remind");
+        job.headers()
+                .add(
+                        dueHeader,
+                        Long.toString(System.currentTimeMillis() + 3_600_000).getBytes(UTF_8));
+        await(node.producer(Map.of()).send(job));
+    }
+
+    /// Lets the job expire, and waits until retention has had to leave it.
+    private static void assertHeld(LocalNode node, String topic) {
+        node.output("topic alter " + topic + " -c retention.ms=1");
+        eventually(() -> assertThat(node.output("topic describe " + topic))
+                .containsPattern("delayed_jobs .* 0 +[1-9]\\d* B +[1-9]"));
+        assertThat(node.read(topic)).containsExactly("0=remind");
     }
 }

@@ -41,7 +41,7 @@ record GroupCheck(LocalGroups local) {
                                     differing.getOrDefault(topic, Set.of())),
                             naming("groups that the link may not describe: ", denied),
                             naming(
-                                    "share groups to configure and start here before you delete the link, as their progress is not copied: ",
+                                    "share groups to configure and start here within 7 days, as their progress is not copied: ",
                                     sharing.getOrDefault(topic, Set.of())))
                     .flatMap(Optional::stream)
                     .toList();

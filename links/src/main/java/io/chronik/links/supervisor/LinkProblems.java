@@ -23,6 +23,7 @@ final class LinkProblems {
         TOPICS,
         CONFIGS,
         GROUPS,
+        DUE_HEADERS,
         ACLS,
         QUOTAS
     }

@@ -7,10 +7,12 @@ import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.supervisor.GroupOffsetSync.End;
 import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceSecurity;
 import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.controller.links.AclSync;
+import io.chronik.metadata.controller.links.DueHeaderSync;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.controller.links.QuotaSync;
 import io.chronik.metadata.controller.links.SourceTopic;
@@ -76,6 +78,7 @@ final class SourceFollower {
             return groups.copy(source, decisions, ends(followed, rows));
         });
         if (full && isActive) followSecurity(source, decisions);
+        if (full) followDueHeaders(source, decisions);
         if (full)
             SourceGrowth.sincePromotion(source, mirrors, topics).ifPresent(grown -> problems.set(Job.GROWTH, grown));
     }
@@ -84,6 +87,25 @@ final class SourceFollower {
     void followSettings(SourceConnection source, LinkDecisions decisions, Map<String, SourceTopic> topics) {
         topicSync.follow(source, decisions, topics, true);
         if (decisions.link().state() == Link.State.ACTIVE) followSecurity(source, decisions);
+        followDueHeaders(source, decisions);
+    }
+
+    /// Notes on the mirrors where their jobs have due times, because a forced promotion cannot ask the source.
+    private void followDueHeaders(SourceConnection source, LinkDecisions decisions) {
+        if (mirrors(decisions).stream().noneMatch(Mirror::isReadOnly)) return;
+        try {
+            Set<String> headers = new SourceGroups(source).dueHeaders();
+            long nowMs = System.currentTimeMillis();
+            String link = decisions.link().name();
+            problems.set(
+                    Job.DUE_HEADERS,
+                    headers.isEmpty()
+                            ? List.of()
+                            : decisions.decide(
+                                    context -> DueHeaderSync.follow(context.newest(), link, headers, nowMs)));
+        } catch (SourceProblem _) {
+            // The next round tries again. Copying and comparing the groups report a source that cannot list them.
+        }
     }
 
     static boolean isSameTopic(Mirror mirror, Map<String, SourceTopic> topics) {

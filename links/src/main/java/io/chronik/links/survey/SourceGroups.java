@@ -2,14 +2,18 @@ package io.chronik.links.survey;
 
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
+import io.chronik.metadata.share.DelaySettings;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
@@ -20,6 +24,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /// Reads the groups of a link's source that its user may describe. Each method blocks, and throws [SourceProblem].
 public record SourceGroups(SourceConnection source) {
@@ -44,6 +49,29 @@ public record SourceGroups(SourceConnection source) {
 
     public List<String> shareGroups() {
         return names(SourceGroups::isShareGroup);
+    }
+
+    /// The headers in which share groups read due times, as far as the link's user may describe their settings.
+    public Set<String> dueHeaders() {
+        Set<String> headers = new HashSet<>();
+        for (List<String> batch : SourceTopics.batches(shareGroups())) {
+            var groups = batch.stream()
+                    .map(group -> new ConfigResource(ConfigResource.Type.GROUP, group))
+                    .toList();
+            var described = source.admin().describeConfigs(groups, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS));
+            for (var configs : described.values().values()) {
+                try {
+                    DelaySettings.dueHeader(source.await(configs).entries().stream()
+                                    .filter(entry -> entry.value() != null)
+                                    .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)))
+                            .filter(header -> !header.isEmpty())
+                            .ifPresent(headers::add);
+                } catch (SourceProblem problem) {
+                    if (problem.kind() != SourceProblem.Kind.DENIED) throw problem;
+                }
+            }
+        }
+        return headers;
     }
 
     /// The topics of `partitions` in which a share group may have progress. The group's own list is no proof: the

@@ -10,7 +10,9 @@ import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// The stored fields of each command, with its reader and writer side by side.
@@ -38,6 +40,11 @@ final class CommandFormat {
                 out.objects("partitions", add.partitions(), PartitionFormat::write);
             }
             case Command.DeleteTopic delete -> out.uuid("topicId", delete.topicId());
+            case Command.AwaitGroups(Uuid topicId, AwaitedGroups groups) -> {
+                out.uuid("topicId", topicId);
+                out.number("sinceMs", groups.sinceMs());
+                out.strings("dueHeaders", groups.dueHeaders());
+            }
             case Command.SetConfig set -> {
                 out.string("resourceType", set.resource().type().name());
                 out.string("resourceName", set.resource().name());
@@ -107,6 +114,9 @@ final class CommandFormat {
             case "AddPartitions" ->
                 new Command.AddPartitions(in.uuid("topicId"), in.int32("firstPartition"), partitions(in, version));
             case "DeleteTopic" -> new Command.DeleteTopic(in.uuid("topicId"));
+            case "AwaitGroups" ->
+                new Command.AwaitGroups(
+                        in.uuid("topicId"), new AwaitedGroups(in.number("sinceMs"), in.strings("dueHeaders")));
             case "SetConfig" -> new Command.SetConfig(resource(in), in.map("set"), in.strings("removed"));
             case "AllocateProducerIds" ->
                 new Command.AllocateProducerIds(

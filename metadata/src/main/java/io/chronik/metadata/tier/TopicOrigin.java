@@ -7,7 +7,6 @@ import java.util.List;
 /// @param url of the store that has the backup
 /// @param name of the topic in the backup
 /// @param pointMs when the backup point was taken
-/// @param restoredMs a cluster's restore keeps the earlier time of a topic that had just got a new id
 /// @param notes sentences for the operator about what was changed
 public record TopicOrigin(
         String url, String name, long pointMs, long restoredMs, List<Range> partitions, List<String> notes) {

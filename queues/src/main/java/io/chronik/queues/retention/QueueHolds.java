@@ -5,6 +5,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.topics.GroupWaits;
+import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.queues.deadletter.Turns;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
@@ -15,9 +17,9 @@ import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
-import io.chronik.server.holds.NewTopicIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -31,6 +33,9 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// nothing in memory, so any replica gets the same result at any time. Thread-safe; it has no thread of its own.
 public final class QueueHolds implements HoldSource {
     public static final String NAME = "share groups";
+
+    /// The holder of the jobs whose groups have no settings here yet.
+    private static final String AWAITED = "awaited groups";
 
     /// Each has the states of its groups in memory.
     private static final int CONCURRENT_PARTITIONS = 8;
@@ -120,9 +125,14 @@ public final class QueueHolds implements HoldSource {
         if (ports.image.get().tiers().restores().isUnfinished())
             return CompletableFuture.completedFuture(List.of(Hold.unknown(NAME)));
         QueueUses uses = ports.uses.get();
-        if (uses.isEmpty()) return NOTHING_HELD;
+        List<String> unclaimed = unclaimedHeaders(search.partition.id(), uses);
+        if (uses.isEmpty() && unclaimed.isEmpty()) return NOTHING_HELD;
         return turns.run(() -> {
             List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
+            for (String header : unclaimed) {
+                StoredJobs unread = new StoredJobs(AWAITED, StoredState.startingAt(0));
+                parts.add(scan(search, new KeepRule.Delayed(unread, header, search.nowMs)));
+            }
             for (QueueUses.Group group : uses.groups())
                 parts.add(peek(group, search.partition.id(), search.wanted.endOffset())
                         .thenCompose(peek -> ofGroup(search, group, peek)));
@@ -137,12 +147,23 @@ public final class QueueHolds implements HoldSource {
         });
     }
 
-    /// A partition that was added to a topic of the group has no state at first, and is unread. So is one that has
-    /// come back under a new id.
+    /// The due headers of the topic's awaited groups that no group here reads. One that does holds the jobs itself.
+    private List<String> unclaimedHeaders(TopicIdPartition id, QueueUses uses) {
+        return awaited(id).stream()
+                .flatMap(groups -> groups.dueHeaders().stream())
+                .filter(header -> uses.groups().stream()
+                        .noneMatch(group -> group.dueHeader().equals(header)))
+                .toList();
+    }
+
+    private Optional<AwaitedGroups> awaited(TopicIdPartition id) {
+        return GroupWaits.current(ports.image.get(), id.topicId(), ports.clock.retentionNowMs());
+    }
+
+    /// A partition that was added to a topic of the group has no state at first, and is unread. So is one whose topic
+    /// awaits its groups.
     private CompletableFuture<StateStore.Peek> peek(QueueUses.Group group, TopicIdPartition id, long endOffset) {
-        boolean mayBeUnread = !group.dueHeader().isEmpty()
-                && NewTopicIds.givenMs(ports.image.get(), id.topicId(), ports.clock.retentionNowMs())
-                        .isPresent();
+        boolean mayBeUnread = !group.dueHeader().isEmpty() && awaited(id).isPresent();
         return stored(group, id, endOffset)
                 .thenApply(peek -> mayBeUnread && peek instanceof StateStore.Peek.Absent ? UNREAD : peek);
     }

@@ -2,6 +2,7 @@ package io.chronik.queues.retention;
 
 import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.share.DelaySettings;
 import io.chronik.queues.deadletter.Destination;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,10 +57,7 @@ public record QueueUses(Object derivedFrom, List<Group> groups, Set<String> dead
         if (resource.type() != ConfigResource.Type.GROUP) return;
         Group group = new Group(
                 resource.name(),
-                isTrue(own.get("chronik.share.delay.enable"))
-                        ? own.getOrDefault("chronik.share.delay.header", "chronik.due")
-                                .strip()
-                        : "",
+                DelaySettings.dueHeader(own).orElse(""),
                 own.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip(),
                 isTrue(own.getOrDefault("errors.deadletterqueue.copy.record.enable", "true")));
         // Also a group that has switched one of these off: its jobs may still wait.

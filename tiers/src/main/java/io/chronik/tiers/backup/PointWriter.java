@@ -193,6 +193,7 @@ final class PointWriter {
                 && one.security().equals(other.security())
                 && one.links().equals(other.links())
                 && one.trash().equals(other.trash())
+                && one.awaitedGroups().equals(other.awaitedGroups())
                 && one.features().equals(other.features())
                 && one.nextProducerId() == other.nextProducerId();
     }

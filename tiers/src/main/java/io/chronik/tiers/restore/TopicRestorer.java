@@ -10,6 +10,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
+import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.objectstore.Content;
@@ -122,7 +123,9 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
         if (Boolean.parseBoolean(plan.configs().get("errors.deadletterqueue.group.enable")))
             notes.add(
                     "Its dead letters count as not redriven, and name their source topics as those were called then.");
-        return plan.with(Map.of(), notes);
+        return plan.with(Map.of(), notes)
+                .awaiting(GroupWaits.ofRestored(
+                        image, point.image(), found.topicId(), plan.origin().restoredMs()));
     }
 
     /// Schemas come before the topic, so that no record is read without them, but after the controller's checks.

@@ -4,6 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
@@ -13,6 +14,7 @@ import io.chronik.metadata.link.MirrorState.Mirroring;
 import io.chronik.metadata.link.MirrorState.Paused;
 import io.chronik.metadata.link.MirrorState.Promoted;
 import io.chronik.metadata.link.MirrorState.Promoting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -81,9 +83,10 @@ public final class MirrorTransitions {
         Optional<List<String>> recorded = Optional.of(differences)
                 .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE);
         MirrorState state = image.links().mirror(topicId).map(Mirror::state).orElse(null);
-        return state instanceof Promoting(boolean forced, boolean _)
-                ? move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions, recorded))
-                : List.of();
+        if (!(state instanceof Promoting(boolean forced, boolean _))) return List.of();
+        List<Command> commands = new ArrayList<>(GroupWaits.beginAfterMirroring(image, topicId, nowMs));
+        commands.addAll(move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions, recorded)));
+        return commands;
     }
 
     private static List<Command> move(

@@ -19,6 +19,7 @@ import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.partitions.LogComparison;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.partitions.RestoredPartitions;
+import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +110,10 @@ public final class RestoreDecision {
         }
         Uuid id = request.name().equals(topic.name()) ? topic.id() : request.newId();
         List<Command> commands = new ArrayList<>(TrashCommand.ofPartitions(topic.id(), partitions));
+        if (!topic.link().isEmpty())
+            commands.addAll(GroupWaits.beginAfterMirroring(image, topic.id(), request.nowMs()));
+        else if (!id.equals(topic.id()))
+            commands.addAll(GroupWaits.begin(image, topic.id(), List.of(), request.nowMs()));
         commands.add(new TrashCommand.RestoreTopic(topic.id(), id, request.name(), configs));
         return new Decision<>(commands, new Restored(id, warnings));
     }

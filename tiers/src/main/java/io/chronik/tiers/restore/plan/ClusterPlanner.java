@@ -14,6 +14,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.SecurityImage;
@@ -147,7 +148,11 @@ public final class ClusterPlanner {
         int count = 0;
         for (TopicImage topic : missing) {
             if (count >= PARTITIONS_PER_STEP) break;
-            creation.add(planner.plan(topic, TopicPlanner.Target.unchanged(topic)));
+            // The other topics come back with the state of their groups.
+            var awaited = GroupWaits.current(backup, topic.id(), source.point().timeMs())
+                    .flatMap(_ -> GroupWaits.ofRestored(image, backup, topic.id(), nowMs));
+            creation.add(
+                    planner.plan(topic, TopicPlanner.Target.unchanged(topic)).awaiting(awaited));
             count += topic.partitions().size();
         }
         return creation.commands();

@@ -109,6 +109,7 @@ public final class TopicCreation {
         if (first == 0) {
             admission.admitTopic(plan.name(), partitions, plan.configs(), () -> {});
             commands.add(new TierCommand.SetTopicOrigin(plan.id(), origin));
+            plan.awaitedGroups().ifPresent(groups -> commands.add(new Command.AwaitGroups(plan.id(), groups)));
             ImageSnapshot.create(plan.name(), plan.id(), partitions, plan.configs(), commands::add);
         } else {
             admission.admitPartitions(plan.name(), partitions, () -> {});

@@ -1,10 +1,12 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,7 +22,8 @@ public record TopicPlan(
         int replicationFactor,
         SortedMap<String, String> configs,
         List<Start> partitions,
-        TopicOrigin origin) {
+        TopicOrigin origin,
+        Optional<AwaitedGroups> awaitedGroups) {
     /// The first state of a partition.
     public record Start(RemoteLog log, int leaderEpoch) {
         boolean isLoading() {
@@ -45,11 +48,11 @@ public record TopicPlan(
                 all,
                 partitions,
                 new TopicOrigin(
-                        origin.url(),
-                        origin.name(),
-                        origin.pointMs(),
-                        origin.restoredMs(),
-                        origin.partitions(),
-                        notes));
+                        origin.url(), origin.name(), origin.pointMs(), origin.restoredMs(), origin.partitions(), notes),
+                awaitedGroups);
+    }
+
+    public TopicPlan awaiting(Optional<AwaitedGroups> groups) {
+        return new TopicPlan(name, id, replicationFactor, configs, partitions, origin, groups);
     }
 }

@@ -8,7 +8,6 @@ import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
-import io.chronik.server.holds.NewTopicIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,13 +97,10 @@ public final class TopicPlanner {
         }
         if (!target.configs().containsKey(TopicConfig.RETENTION_MS_CONFIG))
             checkRetention(configs, starts).ifPresent(notes::add);
-        long restoredMs = target.id().equals(topic.id())
-                ? NewTopicIds.givenMs(image, topic.id(), source.point().timeMs())
-                        .orElse(nowMs)
-                : nowMs;
         TopicOrigin origin =
-                new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), restoredMs, ranges, notes);
-        return new TopicPlan(target.name(), target.id(), replicationFactor(topic), configs, starts, origin);
+                new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), nowMs, ranges, notes);
+        return new TopicPlan(
+                target.name(), target.id(), replicationFactor(topic), configs, starts, origin, Optional.empty());
     }
 
     private Optional<String> keepInherited(Map<String, String> configs) {

@@ -15,12 +15,12 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.metadata.tier.TopicOrigin;
-import io.chronik.server.holds.NewTopicIds;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.SampleImages;
 import java.net.URL;
@@ -130,13 +130,14 @@ class ClusterPlannerTest {
     @Test
     void aTopicThatWasRestoredOnItsOwnStillWaitsForItsGroups() {
         Uuid id = topic(backup(), "events").id();
-        var origin = new TopicOrigin(URL, "former", 1, 7, List.of(), List.of());
+        var mark = new Command.AwaitGroups(id, new AwaitedGroups(7, List.of("send-at")));
+        var newest = new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE);
 
-        ClusterImage image = restored(backup().apply(new TierCommand.SetTopicOrigin(id, origin)), URL, 20, cluster(3));
+        ClusterImage image = restored(backup().apply(mark), URL, 20, cluster(3).apply(newest));
 
-        assertThat(NewTopicIds.givenMs(image, id, 30)).hasValue(7);
-        assertThat(NewTopicIds.givenMs(image, id, 7 + WEEK_MS)).isEmpty();
-        assertThat(NewTopicIds.givenMs(image, topic(image, "table").id(), 30)).isEmpty();
+        assertThat(GroupWaits.current(image, id, 30)).contains(new AwaitedGroups(20, List.of("send-at")));
+        assertThat(GroupWaits.current(image, id, 20 + WEEK_MS)).isEmpty();
+        assertThat(GroupWaits.current(image, topic(image, "table").id(), 30)).isEmpty();
     }
 
     @Test
