@@ -12,8 +12,8 @@ public sealed interface BackupRequest {
 
     record DescribeBackup() implements BackupRequest {}
 
-    /// Starts copying all partitions, and does not wait. It is done when the recovery point has reached the `nowMs` of
-    /// the response.
+    /// Starts copying all partitions, and does not wait. It is done when the status's `keptMs` has reached the
+    /// `nowMs` of the response. A client repeats it if the controller is not working on it by then.
     ///
     /// @param replace allows this cluster's backup to succeed that of another cluster in the same store
     record StartBackup(boolean replace) implements BackupRequest {}

@@ -54,10 +54,11 @@ final class BackupNow implements Callable<Integer> {
         }
     }
 
-    /// Null once the backup has everything that was committed at `requestedMs`.
+    /// Null once a kept point has everything that was committed at `requestedMs`. A regular point may get there first,
+    /// but is soon deleted.
     private @Nullable String progress(ExtensionClient client, long requestedMs) {
         BackupStatus status = describe(client);
-        if (status.recoveryPointMs() >= requestedMs && !status.running())
+        if (status.keptMs().orElse(status.recoveryPointMs()) >= requestedMs && !status.running())
             return ObjectIssue.anyPending(status.objectIssues()) ? BackupText.progress(status) : null;
         // A new controller does not know the request, and the old one keeps it only for a while.
         return BackupText.progress(status.running() ? status : start(client));

@@ -72,6 +72,7 @@ final class BackupTask {
 
     private final AtomicReference<@Nullable Hurry> wanted = new AtomicReference<>();
     private volatile BackupViews.Stored stored;
+    private volatile long keptMs = BackupPoint.NEVER;
     private volatile List<String> nodeProblems = List.of();
     private volatile @Nullable RuntimeException failure;
 
@@ -136,7 +137,10 @@ final class BackupTask {
         points.commit(point, hurry != null && hurry.replace);
         cuts.onWritten(point);
         issues.onWritten(point);
-        if (isRequested) points.keepNewest(timeMs);
+        if (isRequested) {
+            points.keepNewest(timeMs);
+            keptMs = point.recoveryPointMs();
+        }
         publish(points);
         points.deleteExpired(clock.retentionNowMs());
         publish(points);
@@ -248,6 +252,7 @@ final class BackupTask {
         if (now.secrets().equals("omitted")) problems.add(BackupViews.withoutSecrets());
         List<ObjectIssue> shown = issues.shown();
         problems.addAll(ObjectIssue.problems(shown));
-        return BackupViews.status(store.url(), now, nowMs, settings.intervalMs(), running, problems, shown);
+        return BackupViews.status(
+                store.url(), now, nowMs, settings.intervalMs(), running, Optional.of(keptMs), problems, shown);
     }
 }

@@ -10,6 +10,7 @@ import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ public final class BackupViews {
         StoredChecks.staleness(store, point, nowMs, intervalMs).ifPresent(problems::add);
         problems.addAll(StoredChecks.objects(stores, point));
         Stored stored = Stored.of(point, written.timeMs(), points.list().size());
-        return status(store.url(), stored, nowMs, -1, false, problems, List.of());
+        return status(store.url(), stored, nowMs, -1, false, Optional.empty(), problems, List.of());
     }
 
     /// The part of a status that changes only when the store does.
@@ -88,6 +89,7 @@ public final class BackupViews {
             long nowMs,
             long intervalMs,
             boolean running,
+            Optional<Long> keptMs,
             List<String> problems,
             List<ObjectIssue> issues) {
         return new BackupStatus(
@@ -104,6 +106,7 @@ public final class BackupViews {
                 stored.secrets,
                 problems.isEmpty() ? List.of() : stored.oldest,
                 running,
+                keptMs,
                 problems,
                 issues);
     }

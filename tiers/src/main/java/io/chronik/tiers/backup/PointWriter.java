@@ -174,6 +174,10 @@ final class PointWriter {
     }
 
     void deleteExpired(long nowMs) {
+        // The former controller may have marked a point since this one began.
+        if (!PointRetention.expired(listed, kept, nowMs, settings.retentionMs()).isEmpty()) {
+            for (KeptPoint marker : store.kept()) if (!kept.contains(marker)) kept.add(marker);
+        }
         for (KeptPoint marker : List.copyOf(kept)) {
             if (nowMs - marker.sinceMs() < settings.retentionMs()) continue;
             store.release(marker);

@@ -19,6 +19,7 @@ import io.chronik.tiers.backup.cut.CutNodes;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.KeptPoint;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
@@ -436,6 +437,25 @@ class BackupTaskTest {
         second.runAfter(24 * HOUR_MS);
         assertThat(points.list()).hasSize(2);
         assertThat(points.kept()).isEmpty();
+    }
+
+    @Test
+    void aPointIsKeptThatTheFormerControllerMarksAfterTheNextHasBegun() {
+        // Given
+        Controller first = running();
+        PointId requested = points.list().getLast();
+        Controller second = new Controller("a", first.image.at(100));
+        second.runAfter(1_000);
+
+        // When
+        points.keep(new KeptPoint(requested, nowMs));
+        for (int endOffset : List.of(11, 12, 13)) {
+            second.image = copied(second.image, 1, endOffset);
+            second.runAfter(1_000);
+        }
+
+        // Then
+        assertThat(points.list()).contains(requested);
     }
 
     @Test
