@@ -9,6 +9,7 @@ import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.TopicPlan;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.upkeep.Presence;
+import io.chronik.tiers.upkeep.UpkeepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ record MissingObjects(Stores stores, Map<Integer, Manifest> joined) {
         try {
             return segmentsOf(partition, log);
         } catch (StoreFailure e) {
-            if (!StoreFailure.is(e, StoreFailure.Kind.NO_SUCH_OBJECT, StoreFailure.Kind.DAMAGED_OBJECT)) throw e;
+            if (!UpkeepContext.isDamage(e)) throw e;
             return List.of(range(
                     partition,
                     log.startOffset(),

@@ -66,7 +66,7 @@ public record UpkeepContext(
     }
 
     /// Whether the failure says that an object is missing or damaged.
-    static boolean isDamage(Throwable failure) {
+    public static boolean isDamage(Throwable failure) {
         return StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT, StoreFailure.Kind.DAMAGED_OBJECT);
     }
 }

@@ -20,12 +20,15 @@ final class HiddenRecords implements CopyReader.BlockSink {
     private long newestMs;
     private long endOffset;
     private long includingMs;
+    private long searchedEndOffset;
+    private List<JoinedCopy.Gap> unsearched = List.of();
 
     HiddenRecords(long cutOffset, long timeMs, long copiedMs) {
         this.cutOffset = cutOffset;
         this.timeMs = timeMs;
         this.copiedMs = copiedMs;
         this.endOffset = cutOffset;
+        this.searchedEndOffset = cutOffset;
     }
 
     @Override
@@ -39,7 +42,17 @@ final class HiddenRecords implements CopyReader.BlockSink {
             includingMs = newestMs;
             leftBytes = LOOK_AHEAD_BYTES;
         }
+        searchedEndOffset = Math.max(searchedEndOffset, blockEnd);
         return leftBytes > 0;
+    }
+
+    /// The search has ended at an object that cannot be read.
+    void onDamage(long copyEndOffset) {
+        unsearched = List.of(new JoinedCopy.Gap(searchedEndOffset, copyEndOffset));
+    }
+
+    List<JoinedCopy.Gap> unsearched() {
+        return unsearched;
     }
 
     /// Of the batches that directly follow a find or the cut, each record counts.

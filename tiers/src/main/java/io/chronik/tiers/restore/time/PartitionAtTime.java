@@ -1,12 +1,14 @@
 package io.chronik.tiers.restore.time;
 
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.TopicPlanner;
+import io.chronik.tiers.upkeep.UpkeepContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,18 @@ final class PartitionAtTime {
         timeEndOffset = endOffset();
         hidden = new HiddenRecords(
                 timeEndOffset, timeMs, sources.getLast().point().timeMs());
-        if (cut != null) readFrom(timeEndOffset, hidden);
+    }
+
+    /// Fills and returns [#hidden]. The restore needs none of the records that this reads.
+    HiddenRecords searchHidden() {
+        long copyEndOffset = copies.getLast().log().endOffset();
+        try {
+            if (timeEndOffset < copyEndOffset) readFrom(timeEndOffset, hidden);
+        } catch (StoreFailure e) {
+            if (!UpkeepContext.isDamage(e)) throw e;
+            hidden.onDamage(copyEndOffset);
+        }
+        return hidden;
     }
 
     private void readFrom(long offset, CopyReader.BlockSink sink) {

@@ -90,8 +90,8 @@ public final class TopicAtTime {
                         + Instant.ofEpochMilli(pointMs) + " restores only the point before them)",
                 partitions,
                 PartitionAtTime::backdated);
-        long includingMs = partitions.stream()
-                .mapToLong(partition -> partition.hidden.includingMs())
+        long includingMs = inParallel(partitions, PartitionAtTime::searchHidden).stream()
+                .mapToLong(HiddenRecords::includingMs)
                 .max()
                 .orElse(timeMs);
         note(
@@ -99,6 +99,10 @@ public final class TopicAtTime {
                         + Instant.ofEpochMilli(includingMs) + " includes them)",
                 partitions,
                 partition -> partition.hidden.offsets());
+        note(
+                "Later records could not be checked for earlier timestamps, because an object is missing or damaged",
+                partitions,
+                partition -> partition.hidden.unsearched());
         long completeMs =
                 partitions.stream().mapToLong(PartitionAtTime::completeMs).min().orElse(timeMs);
         if (completeMs == BackupPoint.NEVER)

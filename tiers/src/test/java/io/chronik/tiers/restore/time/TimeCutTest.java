@@ -1,10 +1,12 @@
 package io.chronik.tiers.restore.time;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.OpenTransaction;
@@ -116,6 +118,63 @@ class TimeCutTest {
 
         assertThat(new PartitionAtTime(reader, sources, key, 30).hasTwoHistories())
                 .isEqualTo(isAnother);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anObjectBehindTheEndThatIsMissingOrDamagedGivesANote(boolean isMissing) {
+        // Given
+        RemoteLog copy = copy(new Random(1), 40, 10);
+        String key = reader.segments(copy, 24).getFirst().key();
+        if (isMissing) store.objects().remove(key);
+        else requireNonNull(store.objects().get(key))[70] ^= 1;
+
+        // When
+        TopicAtTime.Result result = atTime(5, copy);
+
+        // Then
+        assertThat(requireNonNull(result.cuts().get(0)).endOffset()).isEqualTo(6);
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*missing or damaged.* 24 to 39 of partition 0."));
+    }
+
+    @Test
+    void aPointThatIsNotUsedIsNotSearchedBehindTheEnd() {
+        // Given
+        RemoteLog earlier = copy(new Random(1), 20, 10);
+        RemoteLog otherHistory = copy(new Random(1), 60, 10, 19);
+        String lastKey = reader.segments(otherHistory, 59).getFirst().key();
+
+        // When
+        atTime(30, earlier, otherHistory);
+
+        // Then only the search for the end has read it, which requests small objects together
+        assertThat(store.calls()).filteredOn(call -> call.key().equals(lastKey)).hasSize(1);
+    }
+
+    private TopicAtTime.Result atTime(long timeMs, RemoteLog... copies) {
+        var noWriter = new TopicAtTime.ManifestWriter() {
+            @Override
+            public boolean canWrite() {
+                return false;
+            }
+
+            @Override
+            public ObjectAddress write(int partition, Manifest manifest) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        ClusterImage image = SampleImages.withTopic(ClusterImage.EMPTY, "orders", SampleImages.ORDERS, 1);
+        List<RestoreSource> sources = Stream.of(copies)
+                .map(log -> new BackupPoint(
+                        "old",
+                        1,
+                        log.endOffset(),
+                        new PartitionKey(SampleImages.ORDERS, 0).withLog(image, log),
+                        Map.of(),
+                        BackupPoint.Secrets.NONE))
+                .map(point -> new RestoreSource(point, store.url(), store.url(), point.timeMs()))
+                .toList();
+        return new TopicAtTime(reader, noWriter, SampleImages.ORDERS, timeMs).of(sources);
     }
 
     private Optional<TopicPlanner.Cut> find(RemoteLog copy, long timeMs) {
