@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.schemas.wire.SchemaId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
@@ -190,6 +193,34 @@ class MistakesTest {
         assertThat(configs(node, "young-then")).isEqualTo(Map.of("retention.ms", "-1"));
         assertThat(node.read("young-then")).containsExactly("0=a");
         assertThat(report).contains("retention.ms=-1");
+    }
+
+    @Test
+    void aLoweredDefaultRetentionIsUndoneAlsoIfNoEarlierPointHasTheTopic() {
+        try (LocalNode own = new LocalNode(
+                directory.resolve("defaults"),
+                "chronik.storage.url=file://" + directory.resolve("defaults-store"),
+                "chronik.backup.enable=true",
+                "chronik.backup.interval.ms=3600000")) {
+            // Given
+            own.output("backup now");
+            own.createTopic("young", Map.of());
+            await(own.producer(Map.of()).send(new ProducerRecord<>("young", "a")));
+            Instant time = between();
+            var lower = new AlterConfigOp(new ConfigEntry("log.retention.ms", "1"), AlterConfigOp.OpType.SET);
+            await(own.admin
+                    .incrementalAlterConfigs(Map.of(ClusterImage.ALL_NODES, List.of(lower)))
+                    .all());
+            eventually(() -> assertThat(own.read("young")).isEmpty());
+
+            // When
+            String report = own.output("topic restore young --as young-then --to-time " + time);
+
+            // Then
+            assertThat(configs(own, "young-then")).isEqualTo(Map.of("retention.ms", "-1"));
+            assertThat(own.read("young-then")).containsExactly("0=a");
+            assertThat(report).contains("retention.ms=-1 instead of 1");
+        }
     }
 
     @Test

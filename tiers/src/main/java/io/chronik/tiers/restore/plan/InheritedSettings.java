@@ -4,7 +4,6 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.EffectiveSetting;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.PointDetails;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +25,9 @@ final class InheritedSettings {
     private final EffectiveConfig source;
     private final EffectiveConfig target;
 
-    InheritedSettings(BackupPoint point, EffectiveConfig target) {
-        this.details = point.details();
-        this.source = new EffectiveConfig(CATALOG, point.image(), details.nodeId(), details.nodeSettings());
+    InheritedSettings(RestoreSource backup, EffectiveConfig target) {
+        this.details = backup.point().details();
+        this.source = backup.settings();
         this.target = target;
     }
 

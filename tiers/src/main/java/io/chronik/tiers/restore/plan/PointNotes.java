@@ -26,7 +26,7 @@ final class PointNotes {
             notes.add(
                     "The partitions have different recovery points, so later ones may have results of records that earlier ones lack.");
         }
-        InheritedSettings inherited = new InheritedSettings(point, defaults);
+        InheritedSettings inherited = new InheritedSettings(source, defaults);
         if (!inherited.areKnown()) {
             notes.add(
                     "The backup does not record the old nodes' settings, such as log.retention.ms. Topics inherit those of the new nodes, so give them the same.");

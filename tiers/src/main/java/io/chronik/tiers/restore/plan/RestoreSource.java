@@ -1,8 +1,12 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.PointDetails;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
@@ -20,6 +24,8 @@ public record RestoreSource(
         long recoveryPointMs,
         boolean isResolved,
         Map<Uuid, Long> oldestMs) {
+    private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
+
     public RestoreSource(BackupPoint point, String url, String ownUrl, long recoveryPointMs) {
         this(point, url, ownUrl, recoveryPointMs, false, Map.of());
     }
@@ -31,6 +37,12 @@ public record RestoreSource(
 
     public RestoreSource withOldest(Map<Uuid, Long> times) {
         return new RestoreSource(point, url, ownUrl, recoveryPointMs, isResolved, times);
+    }
+
+    /// As the controller that wrote the point saw them.
+    public EffectiveConfig settings() {
+        PointDetails details = point.details();
+        return new EffectiveConfig(CATALOG, point.image(), details.nodeId(), details.nodeSettings());
     }
 
     public boolean isOwnStore() {

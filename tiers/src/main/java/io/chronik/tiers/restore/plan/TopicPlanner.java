@@ -57,7 +57,7 @@ public final class TopicPlanner {
     public TopicPlanner(RestoreSource source, EffectiveConfig defaults, long nowMs) {
         this.source = source;
         this.defaults = defaults;
-        this.inherited = new InheritedSettings(source.point(), defaults).ofTopics();
+        this.inherited = new InheritedSettings(source, defaults).ofTopics();
         this.nowMs = nowMs;
     }
 

@@ -180,9 +180,10 @@ public final class TopicAtTime {
     private Map<String, String> liftRetention(RestoreSource later, List<PartitionAtTime> partitions) {
         long pointMs = later.point().timeMs();
         Map<String, String> lifted = new TreeMap<>();
+        boolean deletes = valueIn(later, TopicConfig.CLEANUP_POLICY_CONFIG).contains(TopicConfig.CLEANUP_POLICY_DELETE);
         for (PartitionAtTime partition : partitions) {
             JoinedCopy copy = partition.copy();
-            if (copy.segments().isEmpty()) continue;
+            if (!deletes || copy.segments().isEmpty()) continue;
             long ageMs = pointMs - Math.min(timeMs, copy.segments().getFirst().maxTimestamp());
             Map.of(
                             TopicConfig.RETENTION_MS_CONFIG,
@@ -190,16 +191,15 @@ public final class TopicAtTime {
                             TopicConfig.RETENTION_BYTES_CONFIG,
                             copy.log().sizeBytes())
                     .forEach((name, reached) -> {
-                        long limit = Long.parseLong(
-                                configsIn(later).getOrDefault(name, "-1").strip());
+                        long limit = Long.parseLong(valueIn(later, name));
                         if (limit >= 0 && reached >= limit) lifted.put(name, "-1");
                     });
         }
-        if (!configsIn(later).isEmpty())
+        if (!configsIn(later).isEmpty() || !lifted.isEmpty())
             notes.add("Its settings are from " + Instant.ofEpochMilli(pointMs) + ", after that time.");
         for (String name : lifted.keySet())
-            notes.add("Unless -c sets it, it has " + name + "=-1 instead of "
-                    + configsIn(later).get(name) + ", which would delete restored records.");
+            notes.add("Unless -c sets it, it has " + name + "=-1 instead of " + valueIn(later, name)
+                    + ", which would delete restored records.");
         return lifted;
     }
 
@@ -225,6 +225,13 @@ public final class TopicAtTime {
                 .image()
                 .configOf(new ConfigResource(
                         ConfigResource.Type.TOPIC, topicIn(source).name()));
+    }
+
+    /// The topic's own value, or the one that it inherited in the backup's cluster.
+    private String valueIn(RestoreSource source, String name) {
+        return source.settings()
+                .valueIf(ConfigResource.Type.TOPIC, configsIn(source), name)
+                .strip();
     }
 
     private static <T, R> List<R> inParallel(List<T> items, Function<T, R> read) {
