@@ -7,30 +7,37 @@ import io.chronik.cli.Chronik;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.tiers.backup.point.BackupPoints;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class BackupNowTest {
+    private final ReservedPort port = ReservedPort.onLoopback();
+
+    @AfterEach
+    void releasePort() {
+        port.close();
+    }
+
     @Test
     void itsPointIsKeptAlthoughTheNextControllerWritesOneWithoutTheRequest(@TempDir Path directory) throws IOException {
         // Given a command that is paused at its first progress line, and a controller that cannot mark a point
-        String address;
+        String address = "127.0.0.1:" + port.handOver().getPort();
         String url = "file://" + directory.resolve("store");
         Path markers = directory.resolve("store/backups/kept");
         PausingWriter progress = new PausingWriter();
         CompletableFuture<Integer> exitCode;
-        try (LocalNode first = start(directory, url, "127.0.0.1:0")) {
-            address = String.valueOf(first.properties(Map.of()).get("bootstrap.servers"));
+        try (LocalNode first = start(directory, url, address)) {
             first.awaitBackup(url);
             if (Files.exists(markers)) Files.move(markers, directory.resolve("earlier"));
             Files.createFile(markers);
