@@ -25,6 +25,7 @@ public final class BootstrapConnection implements AutoCloseable {
     private final Map<String, Object> properties;
     private final List<Node> servers = new ArrayList<>();
     private @Nullable NodeClient client;
+    private boolean wasConnected;
     private boolean isClosed;
 
     /// `properties` are admin client properties, including TLS and SASL.
@@ -35,9 +36,14 @@ public final class BootstrapConnection implements AutoCloseable {
 
     /// For a request that may be sent twice. Tries the servers in turn.
     public DescribeClusterResponseData sendToAny(DescribeClusterRequestData request) {
-        for (int attempt = 1; ; attempt++) {
+        // The server may have closed the connection since the last request, so that attempt does not count.
+        int attempt = wasConnected ? 0 : 1;
+        wasConnected = false;
+        for (; ; attempt++) {
             try {
-                return sendToFirst(request);
+                DescribeClusterResponseData response = sendToFirst(request);
+                wasConnected = true;
+                return response;
             } catch (Failure failure) {
                 if (!(failure.getCause() instanceof NetworkException) || attempt >= servers.size()) {
                     throw failure;

@@ -41,8 +41,7 @@ class BackupNowTest {
             first.awaitBackup(url);
             if (Files.exists(markers)) Files.move(markers, directory.resolve("earlier"));
             Files.createFile(markers);
-            // The second address replaces the connection that the restart breaks.
-            String[] arguments = {"backup", "now", "-b", address + "," + address};
+            String[] arguments = {"backup", "now", "-b", address};
             exitCode = CompletableFuture.supplyAsync(
                     () -> Chronik.commandLine(arguments)
                             .setOut(new PrintWriter(new StringWriter()))
