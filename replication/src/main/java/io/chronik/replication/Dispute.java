@@ -5,6 +5,6 @@ public sealed interface Dispute {
     /// The leader's retention has deleted the records below `offset` too early. The follower goes on fetching.
     record Start(long offset) implements Dispute {}
 
-    /// The leader's log ends or differs at `offset`. The follower has stopped fetching.
+    /// The leader's log ends or differs at `offset`. The follower takes no records.
     record End(long offset) implements Dispute {}
 }

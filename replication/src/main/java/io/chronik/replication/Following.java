@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///   SYNCING ──all durable──▶ FETCHING ──records appended, or log truncated──▶ SYNCING
 ///                               ├──error──▶ WAITING ──backoff──▶ SYNCING
-///                               └──the leader lacks committed records──▶ STUCK
+///                               └──the leader lacks committed records──▶ WAITING, in dispute
 /// ```
 ///
 /// ## Invariants
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// - Its high watermark never exceeds its own durable end offset.
 /// - It truncates where its leader epochs diverge from the leader's (KIP-595), not at its high watermark. It
 ///   truncates below the high watermark only if there was an unclean election since that was learned. Otherwise it
-///   keeps its data and stops fetching until the next leader epoch.
+///   keeps its data, and asks again until one of the two logs is repaired or the leader changes.
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
@@ -37,17 +37,16 @@ final class Following implements ReplicaRole {
         SYNCING,
         FETCHING,
         /// Backing off after a failure.
-        WAITING,
-        /// The leader's log contradicts records that were committed here. An operator has to decide which is
-        /// right.
-        STUCK
+        WAITING
     }
 
     private final ReplicaState replica;
     private State state = State.SYNCING;
     private long pendingFetchId = NO_FETCH;
     private long leaderHighWatermark;
-    private long commonEndOffset;
+    /// Set while the leader's log contradicts records that were committed here.
+    private Optional<Dispute> disputedEnd = Optional.empty();
+
     private final LeaderStart leaderStart;
 
     /// A committed log end whose leader epoch the leader no longer knows, or -1.
@@ -59,7 +58,7 @@ final class Following implements ReplicaRole {
     }
 
     Optional<Dispute> dispute() {
-        return state == State.STUCK ? Optional.of(new Dispute.End(commonEndOffset)) : leaderStart.dispute();
+        return disputedEnd.isPresent() ? disputedEnd : leaderStart.dispute();
     }
 
     long leaderStartOffset() {
@@ -180,6 +179,7 @@ final class Following implements ReplicaRole {
     }
 
     private void onRecords(FetchResult.Records fetched) {
+        disputedEnd = Optional.empty();
         // Before the append, which fails on the full disk that retention must free.
         leaderStart.onReported(fetched.leaderStart());
         restartIfLeaderStartsAtEnd(fetched);
@@ -288,8 +288,10 @@ final class Following implements ReplicaRole {
     }
 
     private void stayStuck(long endOffset) {
-        become(State.STUCK);
-        commonEndOffset = endOffset;
+        fetchLater(RETRY_APPEND_MS);
+        boolean isKnown = disputedEnd.isPresent();
+        disputedEnd = Optional.of(new Dispute.End(endOffset));
+        if (isKnown) return;
         LOG.atError()
                 .addKeyValue("partition", replica.id)
                 .addKeyValue("leader", replica.assignment().leader())
@@ -297,6 +299,6 @@ final class Following implements ReplicaRole {
                 .addKeyValue("commonEndOffset", endOffset)
                 .addKeyValue("highWatermark", replica.highWatermark())
                 .log(
-                        "the leader lacks records that were committed on this replica; it keeps its log, stops fetching and leaves the ISR");
+                        "the leader lacks records that were committed on this replica; it keeps its log and leaves the ISR");
     }
 }

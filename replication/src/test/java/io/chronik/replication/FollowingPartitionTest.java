@@ -110,9 +110,18 @@ class FollowingPartitionTest extends OneReplica {
         // Then
         assertThat(partition.view().log().endOffset()).isEqualTo(2);
         assertThat(partition.view().dispute()).contains(new Dispute.End(0));
-        int asked = peers.points.size();
-        lane.advance(60_000);
-        assertThat(peers.points).hasSize(asked);
+
+        // When it asks again until the leader has been repaired
+        lane.advance(1_000);
+        assertThat(peers.lastPoint().fetchOffset()).isEqualTo(2);
+        partition.onFetched(new FetchResult.Diverged(peers.lastPoint().fetchId(), 0, 0));
+        assertThat(partition.view().log().endOffset()).isEqualTo(2);
+        lane.advance(1_000);
+        partition.onFetched(
+                new FetchResult.Records(peers.lastPoint().fetchId(), MemoryRecords.EMPTY, 2, LogStart.confirmed(0)));
+
+        // Then
+        assertThat(partition.view().dispute()).isEmpty();
     }
 
     @Test

@@ -22,6 +22,11 @@ public record Fingerprint(long baseOffset, long endOffset, long hash) {
                 new Fingerprint(base, end, ((long) BatchHeader.leaderEpoch(buffer, at) << Integer.SIZE) | crc));
     }
 
+    /// Whether the two batches differ at most in their leader epochs.
+    boolean hasRecordsOf(Fingerprint other) {
+        return baseOffset == other.baseOffset && endOffset == other.endOffset && (int) hash == (int) other.hash;
+    }
+
     static long digest(List<Fingerprint> batches) {
         long digest = 0;
         for (Fingerprint batch : batches) digest = ((digest + batch.baseOffset) * MULTIPLIER + batch.hash) * MULTIPLIER;

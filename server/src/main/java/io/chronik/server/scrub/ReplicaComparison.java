@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -55,22 +56,48 @@ public final class ReplicaComparison {
 
     /// `own` are the next committed batches of `leader`, at least one. Returns the contradictions that stay.
     List<Fingerprint> compare(TopicIdPartition id, PartitionView leader, List<Fingerprint> own) {
+        return vote(id, leader, leader.assignment().isr(), own, _ -> true);
+    }
+
+    /// A damaged leader epoch can look to a follower as if its leader lacked the committed records from `offset` on.
+    /// A majority corrects that, but here replaces no records.
+    void settleEpochs(TopicIdPartition id, PartitionView follower, long offset) {
+        List<Fingerprint> own = read(follower.log(), offset, follower.highWatermark());
+        if (own.isEmpty()) return;
+        var _ = vote(
+                id,
+                follower,
+                follower.assignment().replicas(),
+                own,
+                batch -> own.stream().anyMatch(batch::hasRecordsOf));
+    }
+
+    private List<Fingerprint> vote(
+            TopicIdPartition id,
+            PartitionView view,
+            List<Integer> nodes,
+            List<Fingerprint> own,
+            Predicate<Fingerprint> mayVote) {
         Request request = new Request(
                 id.topicId().toString(),
                 id.topic(),
                 id.partition(),
-                leader.leaderEpoch(),
+                view.leaderEpoch(),
                 own.getFirst().baseOffset(),
                 own.getLast().endOffset(),
                 Fingerprint.digest(own),
                 List.of());
         Map<Integer, List<Fingerprint>> batches = new TreeMap<>();
-        for (int node : leader.assignment().isr()) {
+        for (int node : nodes) {
             Response response = node == nodeId ? new Response(true, List.of()) : ask(node, request);
-            batches.put(node, response.same() ? own : response.batches());
+            batches.put(
+                    node,
+                    response.same()
+                            ? own
+                            : response.batches().stream().filter(mayVote).toList());
         }
         if (batches.values().stream().allMatch(own::equals)) return List.of();
-        BatchVote vote = BatchVote.of(batches, leader.assignment().replicas().size());
+        BatchVote vote = BatchVote.of(batches, view.assignment().replicas().size());
         vote.outvoted().forEach((node, wrong) -> {
             var _ = ask(node, request.with(wrong));
         });
@@ -93,8 +120,9 @@ public final class ReplicaComparison {
         if (view == null || view.leaderEpoch() != request.leaderEpoch()) return Response.ABSTAINS;
         for (Fingerprint batch : request.outvoted()) view.log().declareDamaged(batch.baseOffset(), batch.endOffset());
         if (!request.outvoted().isEmpty()) return Response.ABSTAINS;
-        List<Fingerprint> own =
-                read(view.log(), request.fromOffset(), Math.min(request.toOffset(), view.highWatermark()));
+        // A leader that its followers contradict may never learn the high watermark.
+        long endOffset = view.leading() ? view.log().endOffset() : view.highWatermark();
+        List<Fingerprint> own = read(view.log(), request.fromOffset(), Math.min(request.toOffset(), endOffset));
         return Fingerprint.digest(own) == request.digest() ? new Response(true, List.of()) : new Response(false, own);
     }
 

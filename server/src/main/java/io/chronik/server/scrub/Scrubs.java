@@ -22,6 +22,7 @@ public final class Scrubs {
         NodeContext node = cluster.node();
         long startNs = System.nanoTime();
         Lazy<LocalScrubs> local = new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, startNs), repairs));
+        Lazy<EpochDisputes> disputes = new Lazy<>(() -> new EpochDisputes(cluster.replicas(), comparison(cluster)));
         Extensions.serve(cluster, ScrubRequest.TAG, () -> new ScrubService(cluster, local.get()));
         cluster.apis()
                 .addInterBrokerExtension(
@@ -39,7 +40,9 @@ public final class Scrubs {
         node.metrics()
                 .register(families -> ScrubMetrics.collect(families, local.get().scrubber(), repairs.status()));
         node.lanes().every(CHECK_MS, () -> {
-            if (hasOpenedReplicas(cluster)) local.get().scrubber().startIfDue();
+            if (!hasOpenedReplicas(cluster)) return;
+            local.get().scrubber().startIfDue();
+            disputes.get().settle();
         });
         node.lifecycle().onStop((AutoCloseable)
                 () -> local.ifBuilt().ifPresent(built -> built.scrubber().close()));
