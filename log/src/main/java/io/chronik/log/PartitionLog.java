@@ -124,6 +124,10 @@ public interface PartitionLog extends AutoCloseable {
     /// Recovery found neither the batches below this offset nor a snapshot of their producers.
     long missedProducersEndOffset();
 
+    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right after
+    /// opening, if another replica can supply the batch.
+    void doubtUnconfirmedEnd();
+
     /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
     /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
     long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs);

@@ -83,6 +83,7 @@ final class SegmentedLog implements PartitionLog {
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
     private final long missedProducersEndOffset;
+    private final Optional<DamagedRange> unconfirmed;
     private final Supplier<LogState> latest;
     private LogSettings settings;
     private boolean mirror;
@@ -104,6 +105,7 @@ final class SegmentedLog implements PartitionLog {
                 OffsetCheckpoints.of(context.files()), recovered.start(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
         this.missedProducersEndOffset = recovered.missedEndOffset();
+        this.unconfirmed = recovered.unconfirmed();
         this.synced = new SyncProgress(context, segments.last(), extent.end());
         this.checkpoints = new CheckpointSchedule(
                 new CheckpointWriter(
@@ -407,6 +409,13 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public long missedProducersEndOffset() {
         return missedProducersEndOffset;
+    }
+
+    @Override
+    public void doubtUnconfirmedEnd() {
+        if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != extent.end()) return;
+        context.damage().report(unconfirmed.get());
+        context.damage().afterProducerReplay(0);
     }
 
     @Override

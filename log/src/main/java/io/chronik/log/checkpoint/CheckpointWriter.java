@@ -124,7 +124,8 @@ public final class CheckpointWriter {
 
     private void writeFiles(Image image, Sync sync) throws IOException {
         writeGrowingIndex(image);
-        if (image.producers.isPresent()) image.producers.get().write(files.disk(), files.directory(), sync);
+        if (image.producers.isPresent())
+            image.producers.get().write(files.disk(), files.directory(), image.checkpoint.lastEpoch(), sync);
         OffsetCheckpoints.of(files).writeEpochs(image.epochs, image.checkpoint.recoveryPoint(), sync);
         image.checkpoint.write(files.disk(), files.directory(), sync);
     }
@@ -156,7 +157,7 @@ public final class CheckpointWriter {
                         .isPresent()
                 && (!stored.producersKept()
                         || ProducerSnapshot.read(files.disk(), directory)
-                                .filter(snapshot -> snapshot.offset() >= recoveryPoint)
+                                .filter(kept -> kept.snapshot().offset() >= recoveryPoint)
                                 .isPresent());
     }
 

@@ -3,6 +3,7 @@ package io.chronik.log.producer;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.producer.ProducerEntry.Open;
@@ -10,6 +11,7 @@ import io.chronik.log.producer.ProducerEntry.Transactions;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,8 @@ import java.util.Optional;
 ///       | (firstSequence int32 | lastSequence int32 | baseOffset int64 | lastOffset int64 | timestamp int64)*
 ///       | coordinatorEpoch int32 | endedAt int64 | openFromOffset int64 | openSinceMs int64)*
 ///
-/// Version 1 predates transactions and lacks the last line. -1 means none.
+/// Version 1 predates transactions and lacks the last line. -1 means none. In [#FILE], `lastEpoch int32 | owner utf8`
+/// follow, which older releases neither write nor read.
 public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     public static final String FILE = "producers.snapshot";
     private static final short VERSION = 2;
@@ -34,17 +37,36 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
         entries = List.copyOf(entries);
     }
 
-    public void write(Disk disk, PartitionDirectory directory, CheckpointFile.Sync sync) throws IOException {
-        CheckpointFile.replace(disk, directory.file(FILE), encode(), sync);
+    /// `lastEpoch` is the leader epoch of the record before the snapshot's offset, or -1 if it is not known.
+    public record Stored(ProducerSnapshot snapshot, int lastEpoch) {
+        /// False if it was taken of records that a truncation has replaced since.
+        public boolean belongsTo(LeaderEpochHistory epochs) {
+            return lastEpoch < 0 || epochs.epochAt(snapshot.offset - 1).orElse(lastEpoch) == lastEpoch;
+        }
+    }
+
+    public void write(Disk disk, PartitionDirectory directory, int lastEpoch, CheckpointFile.Sync sync)
+            throws IOException {
+        byte[] owner = directory.owner().getBytes(StandardCharsets.UTF_8);
+        byte[] trailer = ByteBuffer.allocate(Integer.BYTES + owner.length)
+                .putInt(lastEpoch)
+                .put(owner)
+                .array();
+        CheckpointFile.replace(disk, directory.file(FILE), encode(trailer), sync);
     }
 
     public ByteBuffer encode() {
+        return encode(new byte[0]);
+    }
+
+    private ByteBuffer encode(byte[] trailer) {
         int batchCount =
                 entries.stream().mapToInt(entry -> entry.batches().size()).sum();
-        ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES + entries.size() * ENTRY_BYTES + batchCount * BATCH_BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(
+                HEAD_BYTES + entries.size() * ENTRY_BYTES + batchCount * BATCH_BYTES + trailer.length);
         bytes.putInt(0).putShort(VERSION).putLong(offset).putInt(entries.size());
         for (ProducerEntry entry : entries) write(entry, bytes);
-        bytes.flip();
+        bytes.put(trailer).flip();
         bytes.putInt(0, BatchHeader.checksum(bytes, Integer.BYTES, bytes.limit()));
         return bytes;
     }
@@ -62,9 +84,16 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
         bytes.putLong(open == null ? -1 : open.firstOffset()).putLong(open == null ? -1 : open.sinceMs());
     }
 
-    /// Empty if the file is missing or corrupt.
-    public static Optional<ProducerSnapshot> read(Disk disk, PartitionDirectory directory) throws IOException {
-        return CheckpointFile.readAll(disk, directory.file(FILE)).flatMap(ProducerSnapshot::decode);
+    /// Empty if the file is missing or corrupt, or was written for another partition.
+    public static Optional<Stored> read(Disk disk, PartitionDirectory directory) throws IOException {
+        ByteBuffer bytes = CheckpointFile.readAll(disk, directory.file(FILE)).orElse(null);
+        ProducerSnapshot snapshot = bytes == null ? null : decode(bytes).orElse(null);
+        if (bytes == null || snapshot == null) return Optional.empty();
+        if (bytes.remaining() < Integer.BYTES) return Optional.of(new Stored(snapshot, -1));
+        Stored stored = new Stored(snapshot, bytes.getInt());
+        return directory.isOwnedBy(StandardCharsets.UTF_8.decode(bytes).toString())
+                ? Optional.of(stored)
+                : Optional.empty();
     }
 
     /// Empty if `bytes` are corrupt.

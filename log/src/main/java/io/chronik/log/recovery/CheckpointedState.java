@@ -6,6 +6,7 @@ import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.checkpoint.OffsetCheckpoints.StoredEpochs;
 import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
@@ -37,7 +38,7 @@ final class CheckpointedState {
     /// The state from the last clean shutdown, if it is newer than the log's own checkpoint.
     private final @Nullable ClosedLog closed;
 
-    private final Optional<ProducerSnapshot> storedProducers;
+    private Optional<ProducerSnapshot.Stored> storedProducers;
     private final Optional<ProducerSnapshot> producersAtStart;
     private final Optional<StoredEpochs> storedEpochs;
 
@@ -136,7 +137,7 @@ final class CheckpointedState {
         if (closed != null) {
             return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
         }
-        return storedProducers;
+        return storedProducers.map(ProducerSnapshot.Stored::snapshot);
     }
 
     Optional<ProducerSnapshot> producersAtStart() {
@@ -158,12 +159,23 @@ final class CheckpointedState {
     /// those offsets, and the next recovery would apply the files to them.
     void forgetFrom(long endOffset) throws IOException {
         List<String> stale = new ArrayList<>();
-        if (storedProducers.filter(stored -> stored.offset() > endOffset).isPresent()) stale.add(ProducerSnapshot.FILE);
+        if (storedProducers
+                .filter(stored -> stored.snapshot().offset() > endOffset)
+                .isPresent()) stale.add(ProducerSnapshot.FILE);
         if (producersAtStart.filter(stored -> stored.offset() > endOffset).isPresent()) stale.add(StartSnapshot.FILE);
         if (storedEpochs.filter(stored -> stored.endOffset() > endOffset).isPresent())
             stale.add(OffsetCheckpoints.LEADER_EPOCHS);
         for (String name : stale) files.disk().delete(files.directory().file(name));
         if (!stale.isEmpty()) files.directory().sync();
+    }
+
+    /// Durably deletes a producer snapshot from another history than `epochs`, and returns whether there was one.
+    boolean forgetProducersUnlessOf(LeaderEpochHistory epochs) throws IOException {
+        if (storedProducers.isEmpty() || storedProducers.get().belongsTo(epochs)) return false;
+        storedProducers = Optional.empty();
+        files.disk().delete(files.directory().file(ProducerSnapshot.FILE));
+        files.directory().sync();
+        return true;
     }
 
     private <T> Optional<T> ifPresent(String name, Read<T> read) {

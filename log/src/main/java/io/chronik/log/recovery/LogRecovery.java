@@ -10,6 +10,7 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
@@ -39,6 +40,7 @@ public final class LogRecovery {
     private long missedEndOffset;
 
     /// The state of the recovered log. `producers` may lack the deleted batches below `missedEndOffset`.
+    /// `unconfirmed` is the last batch, with the gap before it, if nothing confirms its base offset.
     public record Recovered(
             List<Segment> segments,
             boolean rolled,
@@ -48,7 +50,8 @@ public final class LogRecovery {
             long cleanEndOffset,
             LeaderEpochHistory epochs,
             ProducerStates producers,
-            long missedEndOffset) {
+            long missedEndOffset,
+            Optional<DamagedRange> unconfirmed) {
         public Recovered {
             segments = List.copyOf(segments);
         }
@@ -71,7 +74,17 @@ public final class LogRecovery {
         Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
         if (known.isPresent()) return recover(known.get(), durableOffset);
         files.damage().afterProducerReplay(0);
-        return new Recovered(List.of(), false, LogStart.confirmed(0), 0, 0, 0, LeaderEpochHistory.EMPTY, producers, 0);
+        return new Recovered(
+                List.of(),
+                false,
+                LogStart.confirmed(0),
+                0,
+                0,
+                0,
+                LeaderEpochHistory.EMPTY,
+                producers,
+                0,
+                Optional.empty());
     }
 
     private Recovered recover(CheckpointedState known, long durableOffset) throws IOException {
@@ -82,6 +95,11 @@ public final class LogRecovery {
         segments.run(dropBelow(startOffset, bases, known), durableOffset);
         long endOffset = segments.endOffset();
         LeaderEpochHistory epochs = replay(segments.segments(), startOffset, endOffset, known);
+        if (known.forgetProducersUnlessOf(epochs)) {
+            producers.clear();
+            files.damage().beforeProducerReplay();
+            epochs = replay(segments.segments(), startOffset, endOffset, known);
+        }
         known.forgetFrom(endOffset);
         var _ = producers.snapshot(endOffset);
         return new Recovered(
@@ -95,7 +113,8 @@ public final class LogRecovery {
                 Math.min(known.cleanEndOffset(), endOffset),
                 epochs,
                 producers,
-                missedEndOffset);
+                missedEndOffset,
+                segments.unconfirmed());
     }
 
     /// Deletes the segments below the start offset, which a crash during retention can leave behind. Segments that

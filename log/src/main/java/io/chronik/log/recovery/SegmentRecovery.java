@@ -76,6 +76,7 @@ final class SegmentRecovery {
     private long expectedOffset;
     private int lastEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
     private long scannedBytes;
+    private Optional<DamagedRange> lastAfterGap = Optional.empty();
 
     /// A hole below this offset is damage, and not a lost write.
     private long durableOffset;
@@ -132,6 +133,14 @@ final class SegmentRecovery {
 
     long endOffset() {
         return expectedOffset;
+    }
+
+    /// A gap before the log's last batch is real if the batch was copied from a compacted log. Otherwise its base
+    /// offset is damaged, and nothing here tells which, unless the log is known to have reached that far.
+    Optional<DamagedRange> unconfirmed() {
+        return lastAfterGap.filter(last -> last.toOffset() == expectedOffset
+                && last.segmentBaseOffset() == segments.getLast().baseOffset()
+                && expectedOffset > durableOffset);
     }
 
     private long firstKnown() {
@@ -281,6 +290,7 @@ final class SegmentRecovery {
             scan.damage().forEach(damage::report);
             expectedOffset = scan.expectedOffset();
             lastEpoch = scan.lastEpoch();
+            lastAfterGap = scan.lastAfterGap();
             return settleTail(file, scanner, scan, segment, mayBeUnsynced && expectedOffset >= durableOffset, last);
         } finally {
             segment.file().release();

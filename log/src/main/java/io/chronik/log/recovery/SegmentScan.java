@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the length, CRC, offsets and leader epoch of each batch in one segment, starting at a batch boundary.
 /// Reports where the last valid batch ends and which ranges before it are damaged.
@@ -29,6 +31,7 @@ final class SegmentScan {
     private long expectedOffset;
     private int lastEpoch;
     private boolean lostWrites;
+    private @Nullable DamagedRange lastAfterGap;
 
     SegmentScan(Segment segment, BatchScanner scanner, Start start, Rules rules) {
         this.segment = segment;
@@ -74,6 +77,11 @@ final class SegmentScan {
         return damage;
     }
 
+    /// The last batch and the gap before it, if there is one.
+    Optional<DamagedRange> lastAfterGap() {
+        return Optional.ofNullable(lastAfterGap);
+    }
+
     /// Whether the scan stopped at a hole that a lost write left. The valid batches after it were never
     /// acknowledged.
     boolean lostWrites() {
@@ -98,6 +106,14 @@ final class SegmentScan {
     private void accept(Sink sink) throws IOException {
         scanner.headerAt(position);
         sink.onBatch(scanner.header(), 0, position);
+        lastAfterGap = scanner.baseOffset() == expectedOffset
+                ? null
+                : new DamagedRange(
+                        segment.baseOffset(),
+                        position,
+                        position + scanner.sizeBytes(),
+                        expectedOffset,
+                        scanner.nextOffset());
         expectedOffset = scanner.nextOffset();
         lastEpoch = Math.max(lastEpoch, scanner.leaderEpoch());
         position += scanner.sizeBytes();

@@ -51,10 +51,10 @@ class ProducerSnapshotTest {
                                 11, (short) 4, 300, List.of(BATCH), new Transactions(-1, -1, new Open(70, 250)))));
 
         // When
-        written.write(disk, directory, Sync.LATER);
+        written.write(disk, directory, 7, Sync.LATER);
 
         // Then
-        assertThat(ProducerSnapshot.read(disk, directory)).contains(written);
+        assertThat(ProducerSnapshot.read(disk, directory)).contains(new ProducerSnapshot.Stored(written, 7));
     }
 
     /// Of a log directory from before there were transactions: producer 9 in epoch 1, with one batch.
@@ -72,7 +72,8 @@ class ProducerSnapshotTest {
 
         // Then
         assertThat(ProducerSnapshot.read(disk, directory))
-                .contains(new ProducerSnapshot(72, List.of(new ProducerEntry(9, (short) 1, 100, List.of(BATCH)))));
+                .contains(new ProducerSnapshot.Stored(
+                        new ProducerSnapshot(72, List.of(new ProducerEntry(9, (short) 1, 100, List.of(BATCH)))), -1));
     }
 
     @Test

@@ -560,6 +560,54 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aSnapshotOfTruncatedRecordsIsNotAppliedToThoseThatReplaceThem() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        own.append(batch(0));
+        own.append(batch(3));
+        TestLogs.sync(own.log);
+        own.checkpoint();
+        Path file = own.logs.directory().resolve(ProducerSnapshot.FILE);
+        byte[] older = own.disk.content(file);
+        own.log.truncateTo(2);
+        own.log.appendAsLeader(batch(6), 6, PartitionLog.Origin.CLIENT, NOW_MS);
+        TestLogs.sync(own.log);
+        own.checkpoint();
+
+        // When
+        own.disk.replace(file, older);
+        own.restart();
+
+        // Then
+        assertThat(own.log.appendAsLeader(batch(3), 6, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Appended.class);
+        assertThat(own.log.appendAsLeader(batch(6), 6, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    @Test
+    void aGapBeforeTheLastBatchIsDoubtedUntilSomethingConfirmsIt() throws IOException {
+        for (boolean isConfirmed : List.of(false, true)) {
+            // Given
+            Replica own = new Replica(COMPACTED);
+            for (int i = 0; i < 2; i++) own.append(batch(i));
+            TestLogs.sync(own.log);
+            own.disk.corrupt(own.logs.segment(0), batch(0).sizeInBytes() + 7, 64);
+            own.restart();
+            if (isConfirmed) {
+                own.checkpoint();
+                own.restart();
+            }
+
+            // When
+            own.log.doubtUnconfirmedEnd();
+
+            // Then
+            assertThat(own.log.view().damagedFromOffset()).isEqualTo(isConfirmed ? Long.MAX_VALUE : 2);
+        }
+    }
+
+    @Test
     void damageThatOnlyAnIndexHasMissedErasesNoProducer() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();

@@ -78,8 +78,10 @@ record ReplicaOpener(
     /// Drops a doubtful end of the log if another replica can supply it. Returns false, with the log closed, if the
     /// controller has to be told first.
     private boolean settleEnd(PartitionLog log) {
+        if (!offline.isLost(log.id(), ReplicaLoss.UNFIT)) return true;
+        log.doubtUnconfirmedEnd();
         long endOffset = ReplicaLoss.believableEndOffset(log.view(), offline.leaderEpoch(log.id()));
-        if (endOffset == log.view().endOffset() || !offline.isLost(log.id(), ReplicaLoss.UNFIT)) return true;
+        if (endOffset == log.view().endOffset()) return true;
         if (offline.isReliedOn(log.id(), ReplicaLoss.UNFIT)) {
             log.close();
             offline.add(log.id(), ReplicaLoss.UNFIT);

@@ -133,6 +133,22 @@ class AimedMutantsTest {
                         REPAIR,
                         "damageThatOnlyAnIndexHasMissedErasesNoProducer"),
                 aimed(
+                        mutant(
+                                "a snapshot of any history is believed",
+                                "LogRecovery",
+                                "known.forgetProducersUnlessOf(epochs)",
+                                "false"),
+                        REPAIR,
+                        "aSnapshotOfTruncatedRecordsIsNotAppliedToThoseThatReplaceThem"),
+                aimed(
+                        mutant(
+                                "a gap before the last batch is believed",
+                                "SegmentRecovery",
+                                "expectedOffset > durableOffset",
+                                "false"),
+                        REPAIR,
+                        "aGapBeforeTheLastBatchIsDoubtedUntilSomethingConfirmsIt"),
+                aimed(
                         mutant("a repair keeps the leader epochs", "RepairDriver", "extent.onRepaired(done);", ""),
                         REPAIR,
                         "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
