@@ -22,8 +22,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +72,7 @@ class LinkFailoverTest {
                 assertThatThrownBy(() -> links.pause("dr", List.of("typo"))).hasMessageContaining("matches 'typo'");
                 eventually(() -> assertThat(target.endOffset("early")).isEqualTo(3));
 
+                replicateEverywhere(target, "early");
                 source.commit("rewound", "early", new OffsetAndMetadata(3));
                 eventually(
                         () -> assertThat(target.committed("rewound", "early")).isEqualTo(new OffsetAndMetadata(3)));
@@ -98,6 +101,23 @@ class LinkFailoverTest {
                 assertThat(target.produce("late", 1)).isEqualTo(5);
             }
         }
+    }
+
+    /// A mirror has its source's single replica, which may be on the node that is stopped.
+    private static void replicateEverywhere(LocalCluster cluster, String topic) {
+        var replicas = Optional.of(new NewPartitionReassignment(List.of(1, 2, 3)));
+        AdminResults.await(cluster.admin
+                .alterPartitionReassignments(Map.of(new TopicPartition(topic, 0), replicas))
+                .all());
+        eventually(() -> assertThat(cluster.admin
+                        .describeTopics(List.of(topic))
+                        .topicNameValues()
+                        .get(topic)
+                        .get()
+                        .partitions()
+                        .getFirst()
+                        .isr())
+                .hasSize(3));
     }
 
     /// As if the node that began the promotion had died, and a producer had begun a transaction in the meantime.
