@@ -109,11 +109,9 @@ class LinkFailoverTest {
         AdminResults.await(cluster.admin
                 .alterPartitionReassignments(Map.of(new TopicPartition(topic, 0), replicas))
                 .all());
-        eventually(() -> assertThat(cluster.admin
-                        .describeTopics(List.of(topic))
-                        .topicNameValues()
-                        .get(topic)
-                        .get()
+        eventually(() -> assertThat(cluster.image()
+                        .topic(topic)
+                        .orElseThrow()
                         .partitions()
                         .getFirst()
                         .isr())
