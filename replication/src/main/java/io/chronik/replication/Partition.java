@@ -163,9 +163,13 @@ public final class Partition {
 
     /// The leader is about to commit its log start offset as that of a tiered copy. The commit can arrive
     /// at any later time, even after tiering was switched off and on again, and would then bring deleted records
-    /// back. So the start offset stays until the copy or the leader has changed. Any thread.
-    public void onTieringProposed(int leaderEpoch, long remoteVersion) {
+    /// back. So the start offset stays until the copy or the leader has changed. Returns false if records from
+    /// `startOffset` on may be deleted already. Any thread.
+    public boolean proposeTiering(int leaderEpoch, long remoteVersion, long startOffset) {
         tiering = new TieringProposal(leaderEpoch, remoteVersion);
+        // Read afterwards: a deletion needs tiering to be off, so this view shows it, or it sees the proposal.
+        PartitionView now = view();
+        return now.tiered() && now.log().startOffset() <= startOffset;
     }
 
     /// Whether tiering is off while such a commit can still arrive. Any thread.

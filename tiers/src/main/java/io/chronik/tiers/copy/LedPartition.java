@@ -262,8 +262,12 @@ final class LedPartition {
     }
 
     private void commit(RemoteLog current, RemoteLog next) {
-        if (!current.mode().isServed() && next.mode().isServed())
-            partition.onTieringProposed(leaderEpoch, current.version());
+        if (!current.mode().isServed()
+                && next.mode().isServed()
+                && !partition.proposeTiering(leaderEpoch, current.version(), next.startOffset())) {
+            invalidatePlan();
+            return;
+        }
         isCommitting = true;
         queued = null;
         TopicIdPartition id = partition.id();

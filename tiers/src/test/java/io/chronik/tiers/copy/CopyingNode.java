@@ -109,6 +109,8 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     long diskUsedBytes;
     BooleanSupplier losesRequest = () -> false;
     BooleanSupplier losesResponse = () -> false;
+    /// Runs between a look at the replica and the work that relies on it.
+    Runnable meanwhile = () -> {};
     ClusterImage image = ClusterImage.EMPTY
             .apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS))
             .apply(claim(5));
@@ -200,7 +202,10 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         manifests = new Manifests(this);
         var ports = new Copier.Ports(
                 time.lane(),
-                time.lane()::execute,
+                work -> time.lane().execute(() -> {
+                    meanwhile.run();
+                    work.run();
+                }),
                 this::nowMs,
                 random::nextLong,
                 this,

@@ -76,6 +76,27 @@ class StartOffsetTest extends CopyingNode {
     }
 
     @Test
+    void aPlanOfEarlierTieringBringsNoDeletedRecordsBack() {
+        // Given
+        start(1);
+        write(6);
+        TieringSettings tiering = new TieringSettings(true, -1, -1);
+        configure(log.withTiering(tiering));
+
+        // When
+        meanwhile = () -> {
+            meanwhile = () -> {};
+            configure(log.withTiering(TieringSettings.OFF));
+            assertThat(partition().deleteRecordsBefore(3)).isEqualTo(new Partition.DeleteRecordsResult.Deleted(3));
+            configure(log.withTiering(tiering));
+        };
+        time.advance(2 * TICK_MS);
+
+        // Then
+        assertThat(history).isNotEmpty().allMatch(copy -> copy.startOffset() == 3);
+    }
+
+    @Test
     void retentionByTimeRemovesTheOldSegments() {
         tierThreeSegments();
 
