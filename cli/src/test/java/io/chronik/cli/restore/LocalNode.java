@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.AdminResults;
 import io.chronik.cli.Chronik;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
@@ -17,6 +19,7 @@ import io.chronik.server.Node;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.Features;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
@@ -92,6 +95,11 @@ final class LocalNode implements AutoCloseable {
 
     ClusterImage image() {
         return node.context().image();
+    }
+
+    void commit(Command command) {
+        AdminResults.await(ControllerDecision.here(
+                node.context().cluster().metadata(), _ -> new Decision<>(List.of(command), true)));
     }
 
     ShareStateAdmin shareStates() {

@@ -5,10 +5,21 @@ import static io.chronik.cli.restore.LocalNode.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.Command;
+import io.chronik.metadata.share.AwaitedGroups;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +122,43 @@ class PromotedQueueTest {
             eventually(
                     () -> assertThat(target.run("link", "status", "old").out()).contains("due headers exceed"));
             assertThat(target.image().awaitedGroups()).isEmpty();
+        }
+    }
+
+    @Test
+    void aShareGroupWhoseSettingsTheLinkMayNotReadIsReported(@TempDir Path directory) {
+        try (LocalNode source = new LocalNode(
+                        directory.resolve("source"),
+                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "allow.everyone.if.no.acl.found=true");
+                LocalNode target = new LocalNode(directory.resolve("target"))) {
+            createQueue(source, "mails", "send-at");
+            var describeOnly = new AclBinding(
+                    new ResourcePattern(ResourceType.GROUP, "workers", PatternType.LITERAL),
+                    new AccessControlEntry("User:ANONYMOUS", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
+            await(source.admin.createAcls(List.of(describeOnly)).all());
+
+            target.output(
+                    "link create old --source " + source.properties(Map.of()).get("bootstrap.servers"));
+
+            eventually(() -> assertThat(target.run("link", "status", "old").out())
+                    .containsPattern("Group workers: .*DescribeConfigs"));
+        }
+    }
+
+    @Test
+    void theEndOfTheWaitForGroupsIsReportedIfItCostsAJob(@TempDir Path directory) {
+        try (LocalNode node = new LocalNode(directory)) {
+            node.createTopic("mails", Map.of());
+            sendJob(node, "mails", "send-at");
+            long sinceMs = System.currentTimeMillis() - Duration.ofDays(8).toMillis();
+            node.commit(new Command.AwaitGroups(
+                    node.image().topic("mails").orElseThrow().id(), new AwaitedGroups(sinceMs, List.of("send-at"))));
+
+            node.output("topic alter mails -c retention.ms=1");
+
+            eventually(() -> assertThat(node.read("mails")).isEmpty());
+            assertThat(node.findings()).anyMatch(finding -> finding.matches(".*mails-0.*awaited groups.*yielded.*"));
         }
     }
 

@@ -139,7 +139,7 @@ final class GroupOffsetSync {
         return behind;
     }
 
-    private static Problem ofGroups(Collection<String> groups, String text) {
+    static Problem ofGroups(Collection<String> groups, String text) {
         return Problem.ofLink((groups.size() == 1 ? "Group " : "Groups ") + Names.some(groups) + ": " + text);
     }
 }

@@ -21,6 +21,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ import org.apache.kafka.common.TopicPartition;
 /// Makes this cluster follow one link's source in everything but records, one round at a time. The methods block.
 /// One thread uses it.
 final class SourceFollower {
+
+    private static final String UNKNOWN_DELAYS = "The delay settings are unknown, because the link's user lacks the"
+            + " permission DescribeConfigs on the group. Retention may delete its delayed jobs after a promotion.";
     private final MirrorProgressReader progress;
     private final LinkProblems problems;
     private final GroupOffsetSync groups;
@@ -94,15 +98,16 @@ final class SourceFollower {
     private void followDueHeaders(SourceConnection source, LinkDecisions decisions) {
         if (mirrors(decisions).stream().noneMatch(Mirror::isReadOnly)) return;
         try {
-            Set<String> headers = new SourceGroups(source).dueHeaders();
+            SourceGroups.DueHeaders headers = new SourceGroups(source).dueHeaders();
             long nowMs = System.currentTimeMillis();
             String link = decisions.link().name();
-            problems.set(
-                    Job.DUE_HEADERS,
-                    headers.isEmpty()
-                            ? List.of()
-                            : decisions.decide(
-                                    context -> DueHeaderSync.follow(context.newest(), link, headers, nowMs)));
+            List<Problem> found = new ArrayList<>();
+            if (!headers.deniedGroups().isEmpty())
+                found.add(GroupOffsetSync.ofGroups(headers.deniedGroups(), UNKNOWN_DELAYS));
+            if (!headers.names().isEmpty())
+                found.addAll(decisions.decide(
+                        context -> DueHeaderSync.follow(context.newest(), link, headers.names(), nowMs)));
+            problems.set(Job.DUE_HEADERS, found);
         } catch (SourceProblem _) {
             // The next round tries again. Copying and comparing the groups report a source that cannot list them.
         }

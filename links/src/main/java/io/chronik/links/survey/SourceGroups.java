@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -51,23 +53,27 @@ public record SourceGroups(SourceConnection source) {
         return names(SourceGroups::isShareGroup);
     }
 
-    /// The headers in which share groups read due times, as far as the link's user may describe their settings.
-    public Set<String> dueHeaders() {
-        Set<String> headers = new HashSet<>();
+    /// @param names the headers in which share groups read due times
+    /// @param deniedGroups those whose settings the link's user may not describe
+    public record DueHeaders(Set<String> names, SortedSet<String> deniedGroups) {}
+
+    public DueHeaders dueHeaders() {
+        DueHeaders headers = new DueHeaders(new HashSet<>(), new TreeSet<>());
         for (List<String> batch : SourceTopics.batches(shareGroups())) {
             var groups = batch.stream()
                     .map(group -> new ConfigResource(ConfigResource.Type.GROUP, group))
                     .toList();
             var described = source.admin().describeConfigs(groups, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS));
-            for (var configs : described.values().values()) {
+            for (var configs : described.values().entrySet()) {
                 try {
-                    DelaySettings.dueHeader(source.await(configs).entries().stream()
+                    DelaySettings.dueHeader(source.await(configs.getValue()).entries().stream()
                                     .filter(entry -> entry.value() != null)
                                     .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)))
                             .filter(header -> !header.isEmpty())
-                            .ifPresent(headers::add);
+                            .ifPresent(headers.names::add);
                 } catch (SourceProblem problem) {
                     if (problem.kind() != SourceProblem.Kind.DENIED) throw problem;
+                    headers.deniedGroups.add(configs.getKey().name());
                 }
             }
         }

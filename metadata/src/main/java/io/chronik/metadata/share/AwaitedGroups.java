@@ -13,7 +13,13 @@ public record AwaitedGroups(long sinceMs, List<String> dueHeaders) {
         dueHeaders = dueHeaders.stream().distinct().sorted().toList();
     }
 
+    /// When the holds yield.
+    public long endMs() {
+        return sinceMs + WAIT_MS;
+    }
+
+    /// The jobs are still looked for after the end, so that their deletion is reported.
     public boolean isOver(long nowMs) {
-        return nowMs - sinceMs >= WAIT_MS;
+        return nowMs - endMs() >= WAIT_MS;
     }
 }

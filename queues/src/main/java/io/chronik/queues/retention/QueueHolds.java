@@ -129,12 +129,9 @@ public final class QueueHolds implements HoldSource {
         if (uses.isEmpty() && unclaimed.isEmpty()) return NOTHING_HELD;
         return turns.run(() -> {
             List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
-            for (String header : unclaimed) {
-                StoredJobs unread = new StoredJobs(AWAITED, StoredState.startingAt(0));
-                parts.add(scan(search, new KeepRule.Delayed(unread, header, search.nowMs)));
-            }
+            for (String header : unclaimed) parts.add(awaitedJobs(search, AWAITED, header));
             for (QueueUses.Group group : uses.groups())
-                parts.add(peek(group, search.partition.id(), search.wanted.endOffset())
+                parts.add(stored(group, search.partition.id(), search.wanted.endOffset())
                         .thenCompose(peek -> ofGroup(search, group, peek)));
             if (uses.deadLetterTopics().contains(topic)) {
                 parts.add(scan(
@@ -160,14 +157,25 @@ public final class QueueHolds implements HoldSource {
         return GroupWaits.current(ports.image.get(), id.topicId(), ports.clock.retentionNowMs());
     }
 
-    /// A partition that was added to a topic of the group has no state at first, and is unread. So is one whose topic
-    /// awaits its groups.
+    /// The delayed jobs of a group that has no state for the topic, as long as the topic awaits its groups.
+    private CompletableFuture<List<Hold>> awaitedJobs(Search search, String holder, String header) {
+        AwaitedGroups mark = awaited(search.partition.id()).orElse(null);
+        if (mark == null) return NOTHING_HELD;
+        StoredJobs unread = new StoredJobs(holder, StoredState.startingAt(0));
+        return scan(search, new KeepRule.Delayed(unread, header, search.nowMs))
+                .thenApply(holds -> holds.stream()
+                        .map(hold -> hold.until(Math.min(hold.untilMs(), mark.endMs())))
+                        .toList());
+    }
+
+    /// A topic that awaits its groups is unread.
     private CompletableFuture<StateStore.Peek> peek(QueueUses.Group group, TopicIdPartition id, long endOffset) {
         boolean mayBeUnread = !group.dueHeader().isEmpty() && awaited(id).isPresent();
         return stored(group, id, endOffset)
                 .thenApply(peek -> mayBeUnread && peek instanceof StateStore.Peek.Absent ? UNREAD : peek);
     }
 
+    /// A partition that was added to a topic of the group has no state at first, and is unread.
     private CompletableFuture<StateStore.Peek> stored(QueueUses.Group group, TopicIdPartition id, long endOffset) {
         if (ports.image.get().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME).isEmpty())
             return CompletableFuture.completedFuture(new StateStore.Peek.Absent());
@@ -193,7 +201,7 @@ public final class QueueHolds implements HoldSource {
 
     private CompletableFuture<List<Hold>> ofGroup(Search search, QueueUses.Group group, StateStore.Peek peek) {
         return switch (peek) {
-            case StateStore.Peek.Absent _ -> NOTHING_HELD;
+            case StateStore.Peek.Absent _ -> awaitedJobs(search, group.id(), group.dueHeader());
             case StateStore.Peek.StartOnly(long startOffset) ->
                 CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.UNKNOWN, NAME, Math.max(0, startOffset))));
             case StateStore.Peek.Found _ -> {

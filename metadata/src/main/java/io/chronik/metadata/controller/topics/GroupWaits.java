@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class GroupWaits {
     private GroupWaits() {}
 
-    /// Empty unless the topic waits for its groups. A mirror does so until it is an ordinary topic.
+    /// Empty unless the topic waits for its groups, or lately did. A mirror waits until it is an ordinary topic.
     public static Optional<AwaitedGroups> current(ClusterImage image, Uuid topicId, long nowMs) {
         return image.links().linkOf(topicId).isPresent()
                 ? Optional.of(new AwaitedGroups(nowMs, dueHeaders(image, topicId)))

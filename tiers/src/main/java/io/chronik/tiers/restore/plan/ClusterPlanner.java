@@ -150,6 +150,7 @@ public final class ClusterPlanner {
             if (count >= PARTITIONS_PER_STEP) break;
             // The other topics come back with the state of their groups.
             var awaited = GroupWaits.current(backup, topic.id(), source.point().timeMs())
+                    .filter(mark -> source.point().timeMs() < mark.endMs())
                     .flatMap(_ -> GroupWaits.ofRestored(image, backup, topic.id(), nowMs));
             creation.add(
                     planner.plan(topic, TopicPlanner.Target.unchanged(topic)).awaiting(awaited));

@@ -136,7 +136,7 @@ class ClusterPlannerTest {
         ClusterImage image = restored(backup().apply(mark), URL, 20, cluster(3).apply(newest));
 
         assertThat(GroupWaits.current(image, id, 30)).contains(new AwaitedGroups(20, List.of("send-at")));
-        assertThat(GroupWaits.current(image, id, 20 + WEEK_MS)).isEmpty();
+        assertThat(GroupWaits.current(image, id, 20 + 2 * WEEK_MS)).isEmpty();
         assertThat(GroupWaits.current(image, topic(image, "table").id(), 30)).isEmpty();
     }
 
