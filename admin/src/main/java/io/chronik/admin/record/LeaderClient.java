@@ -115,7 +115,8 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
                     ? fetch(partition, start, maxBytes, deadlineNs)
                     : new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), start);
         }
-        NodeClient.check(response.errorCode(), null, partition);
+        boolean isLost = response.errorCode() == Errors.CORRUPT_MESSAGE.code();
+        NodeClient.check(response.errorCode(), isLost ? PartitionSource.lostRecords(offset) : null, partition);
         return new PartitionSource.Chunk(
                 (MemoryRecords) FetchResponse.recordsOrFail(response),
                 requireNonNullElse(response.abortedTransactions(), List.of()),

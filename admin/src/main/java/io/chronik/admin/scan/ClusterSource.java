@@ -3,6 +3,7 @@ package io.chronik.admin.scan;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.record.PartitionSource;
@@ -237,6 +238,8 @@ public final class ClusterSource implements TopicSource {
             throw new OffsetOutOfRangeException(
                     "offset " + range.start() + " is no longer in the log; retention or a deletion has removed it");
         }
+        if (response.errorCode() == Errors.CORRUPT_MESSAGE.code())
+            throw new Failure(PartitionSource.lostRecords(range.start()));
         Errors.forCode(response.errorCode()).maybeThrow();
         MemoryRecords batches = (MemoryRecords) FetchResponse.recordsOrFail(response);
         // Otherwise an empty response would pass for the end of the range.

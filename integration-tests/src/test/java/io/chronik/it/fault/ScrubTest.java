@@ -2,9 +2,12 @@ package io.chronik.it.fault;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.chronik.admin.scan.ClusterSource;
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.cluster.network.LoopbackNetwork;
@@ -96,6 +99,8 @@ class ScrubTest {
         assertThat(scrub.exitCode()).isOne();
         assertThat(scrub.out()).contains("chronik scrub skip " + topic + " 0 1 1");
         assertThat(chronik("cluster health").out()).contains("offsets 1 to 1 of " + topic + "-0");
+        assertThatThrownBy(() -> readAsAQuery(topic, 1))
+                .hasMessageContainingAll(topic + "-0", "offset 1 ", "no intact copy");
 
         cluster.node(3).terminate();
         Command.Result early = chronik("scrub skip " + topic + " 0 1 1");
@@ -218,6 +223,12 @@ class ScrubTest {
         assertThat(transferred).isBetween(1_000_000L, 16_000_000L);
         assertThat(cluster.node(leader).dataDir().resolve("quarantine")).isEmptyDirectory();
         Clients.get(cluster.admin().deleteTopics(List.of(topic)).all());
+    }
+
+    private void readAsAQuery(String topic, long offset) {
+        try (var source = new ClusterSource(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            var _ = source.read(source.find(topic).orElseThrow(), new OffsetRange(0, offset, offset + 1), 1);
+        }
     }
 
     private long transferredBytes() throws IOException {
