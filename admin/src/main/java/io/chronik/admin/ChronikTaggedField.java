@@ -1,5 +1,6 @@
 package io.chronik.admin;
 
+import io.chronik.base.Tags;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -19,9 +20,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// extra data, and the response carries it under the same tag. The data is thus authorized like the request itself,
 /// and other brokers ignore the field.
 public final class ChronikTaggedField {
-    /// Far above the tags that Kafka assigns. A change of the format needs a new tag.
-    private static final int TAG = 30_040;
-
     private ChronikTaggedField() {}
 
     @FunctionalInterface
@@ -50,13 +48,13 @@ public final class ChronikTaggedField {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        message.unknownTaggedFields().add(new RawTaggedField(TAG, bytes.toByteArray()));
+        message.unknownTaggedFields().add(new RawTaggedField(Tags.HISTORY, bytes.toByteArray()));
     }
 
     public static <T> Optional<T> read(Message message, Reading<T> content) {
         try {
             for (RawTaggedField field : message.unknownTaggedFields()) {
-                if (field.tag() == TAG)
+                if (field.tag() == Tags.HISTORY)
                     return Optional.of(content.from(new DataInputStream(new ByteArrayInputStream(field.data()))));
             }
             return Optional.empty();

@@ -2,11 +2,9 @@ package io.chronik.links;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.link.LinkClient;
-import io.chronik.admin.link.verify.SourceRead;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.links.control.LinkChanges;
-import io.chronik.links.fetch.MirrorFetchers;
 import io.chronik.links.progress.LinkMetrics;
 import io.chronik.links.secret.KeyFiles;
 import io.chronik.links.secret.LinkCredentials;
@@ -53,20 +51,20 @@ public final class LinksFeature implements Feature {
     public void install(ClusterContext cluster) {
         Lazy<NodeLinks> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeLinks(cluster)));
         links = lazy;
-        Extensions.serve(cluster, LinkClient.TAG, () -> lazy.get().service());
-        Extensions.serve(cluster, SourceRead.TAG, () -> new SourceReadService(cluster));
+        Extensions.serve(cluster, Tags.LINKS, () -> lazy.get().service());
+        Extensions.serve(cluster, Tags.LINK_SOURCE_READ, () -> new SourceReadService(cluster));
         cluster.apis()
                 .addInterBrokerExtension(
-                        LinkCredentials.TAG,
+                        Tags.PEER_LINK_KEY,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> new LinkCredentials(cluster).handle(request))));
-        Extensions.decide(cluster, LinkChanges.TAG, () -> LinkChanges.DECISION);
+        Extensions.decide(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);
         cluster.apis()
                 .addInterBrokerExtension(
-                        LeaderBarrier.TAG, request -> LeaderBarrier.handle(cluster.metadata(), request));
+                        Tags.PEER_LINK_BARRIER, request -> LeaderBarrier.handle(cluster.metadata(), request));
         cluster.apis()
                 .addInterBrokerExtension(
-                        MirrorFetchers.PROGRESS_TAG,
+                        Tags.PEER_LINK_PROGRESS,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> lazy.get().fetchers().handle(request))));
     }

@@ -1,7 +1,7 @@
 package io.chronik.queues;
 
-import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.queues.deadletter.DeadLetterResumption;
@@ -54,11 +54,11 @@ final class DeadLetterService implements HoldSource {
     void install(ClusterContext installed, StateStore store) {
         states = store;
         cluster = installed;
-        Extensions.serve(installed, RedriveRequest.TAG, () -> redrives.get().service());
+        Extensions.serve(installed, Tags.REDRIVE, () -> redrives.get().service());
         installed
                 .apis()
                 .addInterBrokerExtension(
-                        Redrives.PEER_TAG,
+                        Tags.PEER_REDRIVE,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> redrives.get().onPeerRequest(request))));
         installed.replicas().holds().register(this);

@@ -2,11 +2,10 @@ package io.chronik.registry;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.carrier.RegistryCodec;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.registry.cluster.PeerCodec;
 import io.chronik.registry.http.RegistryHttpApi;
 import io.chronik.registry.service.NodeRegistry;
 import io.chronik.registry.service.RegistryMetrics;
@@ -92,13 +91,13 @@ public final class RegistryFeature implements Feature {
         cluster.node().health().add(() -> findings(cluster.metadata(), cluster.nodeId()));
         cluster.apis()
                 .addInterBrokerExtension(
-                        PeerCodec.TAG,
+                        Tags.PEER_REGISTRY,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> lazy.get().peerHandler().handle(request))));
         if (cluster.node().config().settings().flag(ENABLE)) {
             cluster.apis()
                     .addExtension(
-                            RegistryCodec.TAG,
+                            Tags.REGISTRY,
                             request -> Thread.startVirtualThread(request.guarded(
                                     () -> lazy.get().carrierHandler().handle(request))));
         }

@@ -1,12 +1,11 @@
 package io.chronik.search;
 
-import io.chronik.admin.search.SearchRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.SearchConfig;
 import io.chronik.search.http.SearchRoutes;
 import io.chronik.search.node.NodeSearch;
-import io.chronik.search.node.PeerRequest;
 import io.chronik.search.node.SearchMetrics;
 import io.chronik.search.node.SearchService;
 import io.chronik.search.node.SearchSettings;
@@ -61,10 +60,10 @@ public final class SearchFeature implements Feature {
         cluster = context;
         context.node().lifecycle().onStop(search);
         context.node().guard().onDisabled(search::close);
-        Extensions.serve(context, SearchRequest.TAG, () -> new SearchService(search.get()));
+        Extensions.serve(context, Tags.SEARCH, () -> new SearchService(search.get()));
         context.apis()
                 .addInterBrokerExtension(
-                        PeerRequest.TAG,
+                        Tags.PEER_SEARCH,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> search.get().onPeerRequest(request))));
     }

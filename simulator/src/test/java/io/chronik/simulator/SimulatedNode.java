@@ -1,6 +1,7 @@
 package io.chronik.simulator;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
@@ -35,7 +36,6 @@ import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.QuorumId;
-import io.chronik.server.repair.RangeHandler;
 import io.chronik.server.repair.Repairs;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
@@ -340,7 +340,7 @@ public final class SimulatedNode {
             handlers.merge(
                     ApiKeys.DESCRIBE_CLUSTER,
                     request -> TrashChange.DECISION.onForwarded(controller, request),
-                    (other, trash) -> new ProtocolExtensions(Map.of(TrashChange.TAG, trash)).orElse(other));
+                    (other, trash) -> new ProtocolExtensions(Map.of(Tags.DECIDE_TRASH, trash)).orElse(other));
             this.repairs = Repairs.start(new Repairs.Context(
                     id,
                     registry,
@@ -351,7 +351,7 @@ public final class SimulatedNode {
                     SESSION_MS));
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER,
-                    (_, other) -> new ProtocolExtensions(Map.of(RangeHandler.TAG, repairs.handler())).orElse(other));
+                    (_, other) -> new ProtocolExtensions(Map.of(Tags.PEER_REPAIR, repairs.handler())).orElse(other));
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER, (_, other) -> fitness.extensions().orElse(other));
             registry.addLeadershipListener(new RestoredTransactions(
@@ -544,8 +544,7 @@ public final class SimulatedNode {
         private void compareClocks() {
             image.addListener(new ClockExchange(
                     id, clock, peers, () -> metadata.position().voters(), process.quietLane()));
-            ProtocolExtensions readings =
-                    new ProtocolExtensions(Map.of(ClockExchange.TAG, ClockExchange.handler(clock)));
+            ProtocolExtensions readings = new ProtocolExtensions(Map.of(Tags.PEER_CLOCK, ClockExchange.handler(clock)));
             handlers.computeIfPresent(ApiKeys.DESCRIBE_CLUSTER, (_, others) -> readings.orElse(others));
         }
 

@@ -2,6 +2,7 @@ package io.chronik.sql;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
@@ -22,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 /// Holds the topics that a query is reading on any node, so that it does not fail halfway. A query ends with its
 /// node, so a node that does not respond holds nothing. Thread-safe.
 final class QueryHolds implements HoldSource {
-    static final int PEER_TAG = 30_163;
-
     private static final int TIMEOUT_MS = 1_000;
 
     record ListReadTopics() {}
@@ -86,6 +85,6 @@ final class QueryHolds implements HoldSource {
     }
 
     private static Extension<ListReadTopics, ReadTopics> extension() {
-        return new Extension<>(PEER_TAG, "holds", ListReadTopics.class, ReadTopics.class);
+        return new Extension<>(Tags.PEER_QUERY_HOLDS, "holds", ListReadTopics.class, ReadTopics.class);
     }
 }

@@ -1,8 +1,7 @@
 package io.chronik.sql;
 
-import io.chronik.admin.scan.TimeLimits;
-import io.chronik.admin.sql.SqlRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
@@ -68,13 +67,13 @@ public final class SqlFeature implements Feature {
         context.node().lifecycle().onStop(queries);
         guard().onDisabled(queries::close);
         guard().onDisabled(processes::close);
-        Extensions.serve(context, SqlRequest.TAG, () -> new SqlService(guardedQueries()));
-        Extensions.serve(context, TimeLimits.TAG, () -> new TimeLimitService(context));
+        Extensions.serve(context, Tags.SQL, () -> new SqlService(guardedQueries()));
+        Extensions.serve(context, Tags.TIME_LIMITS, () -> new TimeLimitService(context));
         QueryHolds holds = new QueryHolds(context, queries);
         context.replicas().holds().register(holds);
         context.apis()
                 .addInterBrokerExtension(
-                        QueryHolds.PEER_TAG,
+                        Tags.PEER_QUERY_HOLDS,
                         request -> request.offLoop(request.guarded(() -> holds.respondToPeer(request))));
         copies.install(context);
     }

@@ -1,7 +1,7 @@
 package io.chronik.telemetry;
 
-import io.chronik.admin.client.ClientQuery;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ApiRegistry;
@@ -29,9 +29,9 @@ public final class TelemetryFeature implements Feature {
         cluster.node().lifecycle().onStop(telemetry);
         ApiRegistry apis = cluster.apis();
         // A node that tracks no clients still asks the others.
-        Extensions.serve(cluster, ClientQuery.TAG, () -> telemetry.get().directory());
+        Extensions.serve(cluster, Tags.CLIENT_LIST, () -> telemetry.get().directory());
         apis.addInterBrokerExtension(
-                ClientQuery.TAG,
+                Tags.CLIENT_LIST,
                 request -> request.offLoop(
                         request.guarded(() -> telemetry.get().directory().onPeerQuery(request))));
         if (!cluster.node().config().settings().flag("chronik.telemetry.enable")) return;

@@ -2,11 +2,8 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.backup.BackupRequest;
-import io.chronik.admin.restore.RestoreRequest;
-import io.chronik.admin.storage.OwnerRequest;
-import io.chronik.admin.storage.StorageStatusRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
@@ -24,7 +21,6 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.backup.BackupService;
 import io.chronik.tiers.backup.BackupSettings;
-import io.chronik.tiers.backup.NodeBackup;
 import io.chronik.tiers.backup.cut.NodeCuts;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
@@ -90,30 +86,29 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                 .isBlank();
         cluster.replicas().useRemoteStorage(this);
         Extensions.serve(
-                cluster, RestoreRequest.TAG, () -> new RestoreService(cluster, () -> tiers().topicRestorer(cluster)));
-        Extensions.decide(cluster, RestoreService.DECISION_TAG, () -> RestoreService.DECISION);
-        Extensions.decide(cluster, PartitionLoader.TAG, () -> PartitionLoader.DECISION);
+                cluster, Tags.RESTORE, () -> new RestoreService(cluster, () -> tiers().topicRestorer(cluster)));
+        Extensions.decide(cluster, Tags.DECIDE_RESTORE, () -> RestoreService.DECISION);
+        Extensions.decide(cluster, Tags.DECIDE_LOADED, () -> PartitionLoader.DECISION);
         Extensions.serve(
                 cluster,
-                OwnerRequest.TAG,
+                Tags.STORE_OWNER,
                 () -> new OwnerService(
                         cluster.metadata(),
                         hasStore ? tiers().access().ownership() : Optional.empty(),
                         () -> tiers().access().takeOver()));
-        Extensions.decide(cluster, CopyCommit.TAG, () -> CopyCommit.DECISION);
-        Extensions.decide(cluster, ClaimChanges.TAG, () -> ClaimChanges.DECISION);
-        Extensions.serve(
-                cluster, BackupRequest.TAG, () -> new BackupService(hasStore ? tiers().backup() : Optional.empty()));
+        Extensions.decide(cluster, Tags.DECIDE_COPY, () -> CopyCommit.DECISION);
+        Extensions.decide(cluster, Tags.DECIDE_STORE_CLAIM, () -> ClaimChanges.DECISION);
+        Extensions.serve(cluster, Tags.BACKUP, () -> new BackupService(hasStore ? tiers().backup() : Optional.empty()));
         if (hasStore)
             cluster.apis()
                     .addInterBrokerExtension(
-                            NodeBackup.PEER_TAG,
+                            Tags.PEER_BACKUP,
                             request -> Thread.startVirtualThread(request.guarded(
                                     () -> tiers().backup().orElseThrow().handle(request))));
         if (hasStore)
             cluster.apis()
                     .addInterBrokerExtension(
-                            NodeCuts.PEER_TAG,
+                            Tags.PEER_CUT,
                             request -> Thread.startVirtualThread(
                                     request.guarded(() -> new NodeCuts(cluster, tiers().copier()).handle(request))));
         installStatus(cluster);
@@ -121,11 +116,10 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
     }
 
     private void installStatus(ClusterContext cluster) {
-        Extensions.serve(
-                cluster, StorageStatusRequest.TAG, () -> new StorageStatusService(cluster, () -> status(cluster)));
+        Extensions.serve(cluster, Tags.STORAGE_STATUS, () -> new StorageStatusService(cluster, () -> status(cluster)));
         cluster.apis()
                 .addInterBrokerExtension(
-                        StorageStatusService.PEER_TAG,
+                        Tags.PEER_STORAGE_STATUS,
                         request -> request.offLoop(
                                 request.guarded(() -> StorageStatusService.respondToPeer(request, status(cluster)))));
         cluster.node().metrics().register(families -> status(cluster).collect(families));

@@ -1,13 +1,12 @@
 package io.chronik.admin.backup;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 
 /// What a client can ask about the backup. The controller responds.
 public sealed interface BackupRequest {
-    int TAG = 30_084;
-
     static Extension<BackupRequest, BackupStatus> extension() {
-        return new Extension<>(TAG, "backups", BackupRequest.class, BackupStatus.class);
+        return new Extension<>(Tags.BACKUP, "backups", BackupRequest.class, BackupStatus.class);
     }
 
     record DescribeBackup() implements BackupRequest {}

@@ -1,15 +1,14 @@
 package io.chronik.admin.balancing;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 import java.util.Optional;
 
 /// A request to the balancer. A throttle is in bytes per second, for all moves together, until the current work ends.
 public sealed interface BalancingRequest {
-    int TAG = 30_055;
-
     Extension<BalancingRequest, BalancingResponse> EXTENSION =
-            new Extension<>(TAG, "balancing", BalancingRequest.class, BalancingResponse.class);
+            new Extension<>(Tags.BALANCING, "balancing", BalancingRequest.class, BalancingResponse.class);
 
     /// Only asks for the status.
     record Describe() implements BalancingRequest {}

@@ -27,9 +27,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 ///
 /// The readers throw `BufferUnderflowException` for malformed bytes, and never allocate a claimed length.
 public final class RegistryCodec {
-    /// Far above the tags that Kafka assigns. A change of the format needs a new tag.
-    public static final int TAG = 30_041;
-
     /// Bounds the objects that a small request can make a node allocate.
     private static final int MAX_ELEMENTS = 4_096;
 

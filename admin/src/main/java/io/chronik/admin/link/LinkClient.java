@@ -2,6 +2,7 @@ package io.chronik.admin.link;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.base.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,9 +10,8 @@ import java.util.Optional;
 /// Manages the links of a cluster. Each method blocks, and throws a `Failure` with the node's message if the request
 /// is rejected. `topics` are [patterns][TopicPatterns]; without any, the whole link is meant. Thread-safe.
 public final class LinkClient implements AutoCloseable {
-    public static final int TAG = 30_050;
     public static final Extension<LinkRequest, LinkResponse> EXTENSION =
-            new Extension<>(TAG, "cluster links", LinkRequest.class, LinkResponse.class);
+            new Extension<>(Tags.LINKS, "cluster links", LinkRequest.class, LinkResponse.class);
 
     private final ExtensionClient client;
 

@@ -1,6 +1,7 @@
 package io.chronik.admin.redrive;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
@@ -17,7 +18,6 @@ public record RedriveRequest(
         List<Letter> letters,
         int limit,
         boolean dryRun) {
-    public static final int TAG = 30_063;
     public static final int MAX_LETTERS = 1_000;
 
     /// @param offset in the dead-letter topic
@@ -25,6 +25,6 @@ public record RedriveRequest(
     public record Letter(long offset, String sourceTopic, int sourcePartition, boolean isDuplicate) {}
 
     public static Extension<RedriveRequest, RedriveResponse> extension() {
-        return new Extension<>(TAG, "redriving dead letters", RedriveRequest.class, RedriveResponse.class);
+        return new Extension<>(Tags.REDRIVE, "redriving dead letters", RedriveRequest.class, RedriveResponse.class);
     }
 }

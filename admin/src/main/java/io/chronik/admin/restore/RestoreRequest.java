@@ -1,15 +1,14 @@
 package io.chronik.admin.restore;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.Map;
 import java.util.Optional;
 
 /// A request about restores from a backup. The response to each is a [RestoreReport].
 public sealed interface RestoreRequest {
-    int TAG = 30_087;
-
     static Extension<RestoreRequest, RestoreReport> extension() {
-        return new Extension<>(TAG, "restores from a backup", RestoreRequest.class, RestoreReport.class);
+        return new Extension<>(Tags.RESTORE, "restores from a backup", RestoreRequest.class, RestoreReport.class);
     }
 
     /// Reports what was restored, for all topics or for one.

@@ -1,15 +1,15 @@
 package io.chronik.admin.scan;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
 /// Asks the leader of some partitions which parts of `ranges` can have records with a timestamp from `firstMs` to
 /// `lastMs`, both inclusive. It needs READ on the topic.
 public record TimeLimits(String topic, Uuid topicId, List<OffsetRange> ranges, long firstMs, long lastMs) {
-    public static final int TAG = 30_106;
     public static final Extension<TimeLimits, Narrowed> EXTENSION =
-            new Extension<>(TAG, "SQL", TimeLimits.class, Narrowed.class);
+            new Extension<>(Tags.TIME_LIMITS, "SQL", TimeLimits.class, Narrowed.class);
 
     /// Includes everything that the node knows nothing about.
     public record Narrowed(List<OffsetRange> ranges) {}

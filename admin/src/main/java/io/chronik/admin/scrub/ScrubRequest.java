@@ -1,12 +1,12 @@
 package io.chronik.admin.scrub;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 
 /// A request about scrubs and repairs. Each is answered with the status after it.
 public sealed interface ScrubRequest {
-    int TAG = 30_122;
     Extension<ScrubRequest, ScrubStatus> EXTENSION =
-            new Extension<>(TAG, "scrubs", ScrubRequest.class, ScrubStatus.class);
+            new Extension<>(Tags.SCRUB, "scrubs", ScrubRequest.class, ScrubStatus.class);
 
     record DescribeScrub() implements ScrubRequest {}
 

@@ -1,13 +1,13 @@
 package io.chronik.admin.search;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 
 /// The requests about search indexes. Bodies are the JSON of Elasticsearch's API.
 public sealed interface SearchRequest {
-    int TAG = 30_110;
     Extension<SearchRequest, SearchResponse> EXTENSION =
-            new Extension<>(TAG, "search", SearchRequest.class, SearchResponse.class);
+            new Extension<>(Tags.SEARCH, "search", SearchRequest.class, SearchResponse.class);
 
     /// Like `POST /TOPICS/_search`.
     ///

@@ -1,6 +1,7 @@
 package io.chronik.admin.share;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 
 /// Asks any node for the state of share partitions. Like DescribeShareGroupOffsets, it needs DESCRIBE on each group
@@ -8,8 +9,6 @@ import java.util.List;
 ///
 /// @param maxHolds the most [holds][QueueStatus.Hold] to list for one partition
 public record QueueStatusRequest(List<QueuePartition> partitions, int maxHolds) {
-    public static final int TAG = 30_067;
-
     /// Keeps a request below the size limit of an extension, with names of the usual length.
     public static final int MAX_PARTITIONS = 2_000;
 
@@ -17,6 +16,6 @@ public record QueueStatusRequest(List<QueuePartition> partitions, int maxHolds) 
     public record Response(List<QueueStatus.Result> partitions) {}
 
     public static Extension<QueueStatusRequest, Response> extension() {
-        return new Extension<>(TAG, "the status of queues", QueueStatusRequest.class, Response.class);
+        return new Extension<>(Tags.QUEUE_STATUS, "the status of queues", QueueStatusRequest.class, Response.class);
     }
 }

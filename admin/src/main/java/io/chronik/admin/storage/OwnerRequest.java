@@ -1,13 +1,12 @@
 package io.chronik.admin.storage;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 
 /// The requests of `chronik storage claim` and `chronik storage pins`. The response shows the state afterwards.
 public sealed interface OwnerRequest {
-    int TAG = 30_082;
-
     Extension<OwnerRequest, StoreOwner> EXTENSION =
-            new Extension<>(TAG, "tiered storage", OwnerRequest.class, StoreOwner.class);
+            new Extension<>(Tags.STORE_OWNER, "tiered storage", OwnerRequest.class, StoreOwner.class);
 
     record DescribeOwner() implements OwnerRequest {}
 

@@ -1,6 +1,7 @@
 package io.chronik.admin.trash;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,10 +9,8 @@ import org.apache.kafka.common.Uuid;
 
 /// What a client can ask about the trash.
 public sealed interface TrashRequest {
-    int TAG = 30_058;
-
     static Extension<TrashRequest, TrashResponse> extension() {
-        return new Extension<>(TAG, "the trash for deleted topics", TrashRequest.class, TrashResponse.class);
+        return new Extension<>(Tags.TRASH, "the trash for deleted topics", TrashRequest.class, TrashResponse.class);
     }
 
     /// Whether there is a trash.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.chronik.base.Tags;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.nio.BufferUnderflowException;
@@ -53,7 +54,7 @@ class RegistryCodecTest {
     }
 
     private static ByteBuffer encoded(RegistryCodec.Content content) {
-        var carrier = RegistryCodec.withField(new DescribeClusterRequestData(), RegistryCodec.TAG, content);
-        return RegistryCodec.field(carrier, RegistryCodec.TAG).orElseThrow();
+        var carrier = RegistryCodec.withField(new DescribeClusterRequestData(), Tags.REGISTRY, content);
+        return RegistryCodec.field(carrier, Tags.REGISTRY).orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.base.Tags;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import org.apache.kafka.coordinator.group.streams.StreamsTopology;
 ///
 ///     tag 30070: version int16 | TopologyDescription of StreamsGroupDescribeResponse at that version
 final class StoredTopology {
-    private static final int TAG = 30_070;
     private static final short VERSION = 1;
     private static final long FIRST_WAIT_MS = 30_000;
     private static final long MAX_WAIT_MS = 3_600_000;
@@ -42,7 +42,7 @@ final class StoredTopology {
         StreamsGroupTopologyValue described = new StreamsGroupTopologyValue()
                 .setEpoch(topology.topologyEpoch())
                 .setSubtopologies(List.copyOf(new TreeMap<>(topology.subtopologies()).values()));
-        described.unknownTaggedFields().add(new RawTaggedField(TAG, description));
+        described.unknownTaggedFields().add(new RawTaggedField(Tags.TOPOLOGY_DESCRIPTION, description));
         return StreamsCoordinatorRecordHelpers.newStreamsGroupTopologyRecord(groupId, described);
     }
 
@@ -75,7 +75,7 @@ final class StoredTopology {
 
     private synchronized Optional<RawTaggedField> field() {
         return value.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == TAG)
+                .filter(field -> field.tag() == Tags.TOPOLOGY_DESCRIPTION)
                 .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.links.control;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.TopicPatterns;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
@@ -22,11 +23,9 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 
 /// Decides [LinkChange]s on the controller.
 public final class LinkChanges {
-    public static final int TAG = 30_051;
-
     /// The response is whether anything changed.
     public static final ControllerDecision<LinkChange, Boolean> DECISION = new ControllerDecision<>(
-            new Extension<>(TAG, "cluster links", LinkChange.class, Boolean.class), (change, context) -> {
+            new Extension<>(Tags.DECIDE_LINK, "cluster links", LinkChange.class, Boolean.class), (change, context) -> {
                 List<Command> commands =
                         decide(change, context.newest(), context.settings().memory());
                 return new Decision<>(commands, !commands.isEmpty());

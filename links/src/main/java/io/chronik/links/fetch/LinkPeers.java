@@ -1,6 +1,7 @@
 package io.chronik.links.fetch;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 /// The requests that the fetchers of different nodes send each other, on the internal listener.
 record LinkPeers(PeerNetwork network) {
     static final Extension<Request, Response> EXTENSION =
-            new Extension<>(MirrorFetchers.PROGRESS_TAG, "cluster links", Request.class, Response.class);
+            new Extension<>(Tags.PEER_LINK_PROGRESS, "cluster links", Request.class, Response.class);
 
     private static final int DEMAND_TIMEOUT_MS = 1_000;
 

@@ -1,5 +1,6 @@
 package io.chronik.links.fetch;
 
+import io.chronik.base.Tags;
 import io.chronik.links.progress.LinkReport;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
@@ -30,9 +31,6 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// The fetchers of this node, one for each link that is not promoted. It follows the metadata and the replicas' roles,
 /// and gathers the progress of mirror partitions from their leaders. Thread-safe.
 public final class MirrorFetchers implements AutoCloseable {
-    /// The protocol extension that [#handle] serves to other nodes.
-    public static final int PROGRESS_TAG = 30_053;
-
     private final ClusterContext cluster;
     private final FailureReporter reporter;
     private final LinkPeers peers;
@@ -155,7 +153,7 @@ public final class MirrorFetchers implements AutoCloseable {
                 : "its leader, node " + leader + ", has not reported its progress";
     }
 
-    /// Serves another node's request with the tag [#PROGRESS_TAG]. Does not block.
+    /// Serves another node's request with the tag [Tags#PEER_LINK_PROGRESS]. Does not block.
     public void handle(ClientRequest request) {
         Thread.startVirtualThread(request.guarded(() -> {
             var asked = LinkPeers.EXTENSION.requestIn(

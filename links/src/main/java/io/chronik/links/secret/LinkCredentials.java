@@ -1,6 +1,7 @@
 package io.chronik.links.secret;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.links.source.InvalidSourceConfig;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.metadata.MetadataVersions;
@@ -22,10 +23,8 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 /// Encrypts and decrypts the client properties of links. A node that lacks a generated key gets it from another
 /// node. The methods block, and throw `InvalidConfigurationException`. Stateless.
 public record LinkCredentials(ClusterContext cluster) {
-    public static final int TAG = 30_190;
-
     private static final Extension<Key, Key> EXTENSION =
-            new Extension<>(TAG, "encrypted link credentials", Key.class, Key.class);
+            new Extension<>(Tags.PEER_LINK_KEY, "encrypted link credentials", Key.class, Key.class);
     private static final int KEY_BYTES = 32;
     private static final int TIMEOUT_MS = 3_000;
 
@@ -122,7 +121,7 @@ public record LinkCredentials(ClusterContext cluster) {
                 .toList();
     }
 
-    /// Serves another node's request with [#TAG].
+    /// Serves another node's request with [Tags#PEER_LINK_KEY].
     public void handle(ClientRequest request) {
         KeyFiles files = KeyFiles.of(cluster);
         Extensions.respond(request, EXTENSION, key -> {

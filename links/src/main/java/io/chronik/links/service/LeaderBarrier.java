@@ -1,6 +1,7 @@
 package io.chronik.links.service;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.metadata.ClusterImage;
@@ -20,10 +21,8 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// Waits until the leaders of some topics have applied all committed metadata. A leader that has not yet seen a
 /// promotion would reject a producer with an error that it does not retry.
 public final class LeaderBarrier {
-    public static final int TAG = 30_052;
-
     private static final Extension<LinkChange.CatchUp, Boolean> EXTENSION =
-            new Extension<>(TAG, "cluster links", LinkChange.CatchUp.class, Boolean.class);
+            new Extension<>(Tags.PEER_LINK_BARRIER, "cluster links", LinkChange.CatchUp.class, Boolean.class);
     private static final int TIMEOUT_MS = 2_000;
 
     private LeaderBarrier() {}

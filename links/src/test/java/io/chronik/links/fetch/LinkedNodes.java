@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.links.progress.LinkMetrics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -151,7 +152,7 @@ final class LinkedNodes implements AutoCloseable {
             fetchers.put(cluster.nodeId(), lazy);
             cluster.apis()
                     .addInterBrokerExtension(
-                            MirrorFetchers.PROGRESS_TAG, request -> lazy.get().handle(request));
+                            Tags.PEER_LINK_PROGRESS, request -> lazy.get().handle(request));
             cluster.node()
                     .metrics()
                     .register(

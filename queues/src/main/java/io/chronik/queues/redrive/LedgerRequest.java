@@ -1,12 +1,13 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 
 /// What nodes send each other about redriven records.
 sealed interface LedgerRequest {
     static Extension<LedgerRequest, LedgerResponse> extension() {
-        return new Extension<>(Redrives.PEER_TAG, "redrive", LedgerRequest.class, LedgerResponse.class);
+        return new Extension<>(Tags.PEER_REDRIVE, "redrive", LedgerRequest.class, LedgerResponse.class);
     }
 
     /// To the ledger's leader: returns those of `candidates` that were not returned before, in order, up to `limit`.

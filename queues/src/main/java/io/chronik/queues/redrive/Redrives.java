@@ -30,9 +30,6 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// Redrive on one node: the queues of the share partitions that it leads, the ledger if it leads that, and the
 /// requests of clients and other nodes. Thread-safe.
 public final class Redrives implements Redriven.Factory {
-    /// The extension that nodes use among themselves.
-    public static final int PEER_TAG = 30_064;
-
     private static final long SWEEP_MS = 60_000;
 
     private final ClusterContext cluster;

@@ -1,6 +1,7 @@
 package io.chronik.queues.state;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.controller.MetadataService;
@@ -19,11 +20,9 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// Tells the leader of a partition that an operator has reset or deleted a share group's state for it. Otherwise it
 /// would deliver from the old position until its next write is fenced. Any thread.
 final class ResetNotices implements ApiHandler {
-    static final int TAG = 30_075;
-
     private static final int TIMEOUT_MS = 2_000;
     private static final Extension<Reset, Noted> EXTENSION =
-            new Extension<>(TAG, "share groups", Reset.class, Noted.class);
+            new Extension<>(Tags.PEER_SHARE_RESET, "share groups", Reset.class, Noted.class);
 
     private final int nodeId;
     private final MetadataService metadata;

@@ -2,6 +2,7 @@ package io.chronik.queues.state;
 
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
+import io.chronik.base.Tags;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
@@ -53,7 +54,7 @@ public final class ShareStates implements StateStore {
         ApiHandler handler = request -> service.get().handler().handle(request);
         ShareStateAuthorization.all().forEach(authorization -> apis.addInterBroker(authorization, handler));
         apis.addInterBrokerExtension(
-                ResetNotices.TAG, request -> service.get().notices().handle(request));
+                Tags.PEER_SHARE_RESET, request -> service.get().notices().handle(request));
         return new ShareStates(service);
     }
 

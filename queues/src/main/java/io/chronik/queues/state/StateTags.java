@@ -1,5 +1,6 @@
 package io.chronik.queues.state;
 
+import io.chronik.base.Tags;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -14,18 +15,18 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// skips.
 final class StateTags {
     /// A [CallOrder.Stamp], in the reads and writes of a partition's leader: `coordinatorEpoch int32 | sequence int64`.
-    private static final int STAMP = 30_073;
+    private static final int STAMP = Tags.SHARE_STAMP;
 
     /// An encoded [StateExtension]: a change in a write and in an update record, and the whole state in a read's
     /// result and in a snapshot record.
-    private static final int EXTENSION = 30_074;
+    private static final int EXTENSION = Tags.SHARE_EXTENSION;
 
     /// The state epoch that an initialization is meant to replace, as an int32; 0 for no state.
-    private static final int REPLACED_EPOCH = 30_076;
+    private static final int REPLACED_EPOCH = Tags.SHARE_REPLACED_EPOCH;
 
     /// In a summary's request, an offset as an int64. If the state starts below it, the result has this field too,
     /// with all that a read would return, in version 0.
-    private static final int PEEK = 30_160;
+    private static final int PEEK = Tags.SHARE_PEEK;
 
     private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;
 

@@ -1,7 +1,7 @@
 package io.chronik.queues.status;
 
-import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.queues.runtime.SharePartitions;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
@@ -21,10 +21,10 @@ public final class QueueStatusWiring {
             Supplier<SharePartitions> runtime,
             Supplier<Optional<SharePartitions>> runtimeIfUsed) {
         Lazy<NodeQueueStatus> status = new Lazy<>(() -> new NodeQueueStatus(cluster, runtime, runtimeIfUsed));
-        Extensions.serve(cluster, QueueStatusRequest.TAG, () -> status.get().service());
+        Extensions.serve(cluster, Tags.QUEUE_STATUS, () -> status.get().service());
         cluster.apis()
                 .addInterBrokerExtension(
-                        QueueStatusRequest.TAG,
+                        Tags.QUEUE_STATUS,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> status.get().respondToPeer(request))));
         cluster.node().metrics().register(families -> {

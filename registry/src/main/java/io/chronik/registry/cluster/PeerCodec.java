@@ -6,6 +6,7 @@ import static io.chronik.admin.carrier.RegistryCodec.writeBytes;
 import static io.chronik.admin.carrier.RegistryCodec.writeString;
 
 import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.base.Tags;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Read;
@@ -36,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Encodes a [PeerMessage] as a tagged field of DescribeCluster: one byte for its kind, then its components in order.
 public final class PeerCodec {
-    /// A change of the format needs a new tag.
-    public static final int TAG = 30_042;
-
     private static final byte PROBE = 0;
     private static final byte STANDING = 1;
     private static final byte READ = 2;
@@ -51,12 +49,12 @@ public final class PeerCodec {
     private PeerCodec() {}
 
     static <T extends Message> T put(T carrier, PeerMessage message) {
-        return RegistryCodec.withField(carrier, TAG, out -> write(out, message));
+        return RegistryCodec.withField(carrier, Tags.PEER_REGISTRY, out -> write(out, message));
     }
 
     /// Empty if the sender does not know the field, because it is starting or runs an older release.
     static Optional<PeerMessage> get(Message carrier) {
-        return RegistryCodec.field(carrier, TAG).map(PeerCodec::read);
+        return RegistryCodec.field(carrier, Tags.PEER_REGISTRY).map(PeerCodec::read);
     }
 
     private static void write(DataOutput out, PeerMessage message) throws IOException {

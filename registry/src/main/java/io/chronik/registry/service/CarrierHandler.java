@@ -1,6 +1,7 @@
 package io.chronik.registry.service;
 
 import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.base.Tags;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.server.authorization.Caller;
@@ -31,12 +32,12 @@ public final class CarrierHandler {
     public void handle(ClientRequest request) {
         RegistryResponse response = respond(request);
         request.reply(new DescribeClusterResponse(RegistryCodec.withField(
-                new DescribeClusterResponseData(), RegistryCodec.TAG, out -> RegistryCodec.write(out, response))));
+                new DescribeClusterResponseData(), Tags.REGISTRY, out -> RegistryCodec.write(out, response))));
     }
 
     private RegistryResponse respond(ClientRequest request) {
         ByteBuffer field =
-                RegistryCodec.field(request.body().data(), RegistryCodec.TAG).orElseThrow();
+                RegistryCodec.field(request.body().data(), Tags.REGISTRY).orElseThrow();
         if (field.remaining() > MAX_BODY_BYTES) {
             return RegistryResponse.error(
                     413, "The request is too large: the limit is " + (MAX_BODY_BYTES >> 20) + " MiB");

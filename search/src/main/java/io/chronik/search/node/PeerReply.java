@@ -2,12 +2,13 @@ package io.chronik.search.node;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.search.SearchResponse;
+import io.chronik.base.Tags;
 import java.util.List;
 
 /// The response to a [PeerRequest].
 sealed interface PeerReply {
     Extension<PeerRequest, PeerReply> EXTENSION =
-            new Extension<>(PeerRequest.TAG, "search", PeerRequest.class, PeerReply.class);
+            new Extension<>(Tags.PEER_SEARCH, "search", PeerRequest.class, PeerReply.class);
 
     record Copies(List<IndexCopy> copies) implements PeerReply {}
 

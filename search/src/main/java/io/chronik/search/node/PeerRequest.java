@@ -6,8 +6,6 @@ import org.apache.kafka.common.Uuid;
 
 /// What a node asks of another about search. The sender has checked the ACLs.
 public sealed interface PeerRequest {
-    int TAG = 30_111;
-
     /// Asks for the node's copies of these topics' indexes.
     record ListCopies(List<Uuid> topicIds) implements PeerRequest {}
 

@@ -1,8 +1,8 @@
 package io.chronik.server.balancing;
 
-import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
@@ -43,9 +43,9 @@ public final class Balancing {
             LongSupplier trashBytes) {
         Extensions.serve(
                 cluster,
-                BalancingRequest.TAG,
+                Tags.BALANCING,
                 () -> new BalancingService(cluster.metadata(), image -> settings(cluster, image)));
-        Extensions.decide(cluster, BalancingRequest.TAG, () -> BalancingService.DECISION);
+        Extensions.decide(cluster, Tags.BALANCING, () -> BalancingService.DECISION);
         cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
         cluster.metadata().addListener(new Balancing(cluster, session, store, trashBytes)::onImage);
     }

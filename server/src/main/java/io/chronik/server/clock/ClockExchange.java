@@ -1,6 +1,7 @@
 package io.chronik.server.clock;
 
 import io.chronik.base.Lane;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.NodeImage;
@@ -25,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// Reads the clocks of a few other nodes, and passes them to the [ClusterClock]. A single node sends nothing and
 /// has no timer. Owned by its lane.
 public final class ClockExchange implements ImageListener {
-    /// The tagged field of DescribeCluster that asks for a [ClockReading], and that carries it.
-    public static final int TAG = 30_150;
-
     static final long INTERVAL_MS = 5_000;
 
     /// How long a node's clock still counts after its last response.
@@ -73,7 +71,8 @@ public final class ClockExchange implements ImageListener {
 
     static DescribeClusterResponse response(ClusterClock clock) {
         DescribeClusterResponseData response = new DescribeClusterResponseData();
-        response.unknownTaggedFields().add(new RawTaggedField(TAG, clock.own().encode()));
+        response.unknownTaggedFields()
+                .add(new RawTaggedField(Tags.PEER_CLOCK, clock.own().encode()));
         return new DescribeClusterResponse(response);
     }
 
@@ -112,7 +111,7 @@ public final class ClockExchange implements ImageListener {
     private void ask(int peer) {
         if (!inFlight.add(peer)) return;
         DescribeClusterRequestData request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+        request.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_CLOCK, new byte[0]));
         long sentMs = clock.steadyMs();
         var _ = network.to(peer, PeerNetwork.Purpose.CLOCK)
                 .send(new DescribeClusterRequest.Builder(request), (int) INTERVAL_MS)
@@ -128,7 +127,7 @@ public final class ClockExchange implements ImageListener {
         long nowMs = clock.steadyMs();
         if (response == null || nowMs - sentMs > MAX_ROUND_TRIP_MS) return;
         Optional<ClockReading> reading = response.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == TAG && field.size() >= ClockReading.SIZE_BYTES)
+                .filter(field -> field.tag() == Tags.PEER_CLOCK && field.size() >= ClockReading.SIZE_BYTES)
                 .map(field -> ClockReading.decode(field.data()).relativeTo(nowMs))
                 .findAny();
         boolean isStarting = reading.isEmpty() && response.controllerId() < 0;

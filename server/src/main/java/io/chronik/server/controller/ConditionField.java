@@ -1,5 +1,6 @@
 package io.chronik.server.controller;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeCondition;
 import io.chronik.server.peer.TaggedFields;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 ///     request: impairment int8 | diskDelayMs int32 | lowOnSpace int8 | up to the end: unreachable int32
 ///     response: impairment int8
 public final class ConditionField {
-    private static final int TAG = 30_142;
     private static final int HEADER_BYTES = Integer.BYTES + 2;
     private static final List<Impairment> CODES = List.of(Impairment.values());
 
@@ -30,21 +30,21 @@ public final class ConditionField {
                 .putInt(condition.diskDelayMs())
                 .put((byte) (condition.lowOnSpace() ? 1 : 0));
         condition.unreachable().forEach(out::putInt);
-        return new RawTaggedField(TAG, out.array());
+        return new RawTaggedField(Tags.NODE_CONDITION, out.array());
     }
 
     static RawTaggedField of(Impairment cause) {
-        return new RawTaggedField(TAG, new byte[] {(byte) CODES.indexOf(cause)});
+        return new RawTaggedField(Tags.NODE_CONDITION, new byte[] {(byte) CODES.indexOf(cause)});
     }
 
     static NodeCondition read(BrokerHeartbeatRequestData heartbeat) {
-        return TaggedFields.find(heartbeat, TAG, HEADER_BYTES)
+        return TaggedFields.find(heartbeat, Tags.NODE_CONDITION, HEADER_BYTES)
                 .map(in -> new NodeCondition(impairment(in), in.getInt(), in.get() != 0, nodes(in)))
                 .orElse(NodeCondition.GOOD);
     }
 
     public static Optional<Impairment> read(BrokerHeartbeatResponseData response) {
-        return TaggedFields.find(response, TAG, 1).map(ConditionField::impairment);
+        return TaggedFields.find(response, Tags.NODE_CONDITION, 1).map(ConditionField::impairment);
     }
 
     private static Impairment impairment(ByteBuffer in) {

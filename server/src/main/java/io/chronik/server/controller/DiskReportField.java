@@ -1,5 +1,6 @@
 package io.chronik.server.controller;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import java.nio.BufferUnderflowException;
@@ -17,9 +18,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 ///     totalBytes int64 | usableBytes int64 | otherBytes int64 | length int16 | fileSystem UTF-8 | replicas
 ///     each replica, up to the end: topicId uuid | partition int32 | sizeBytes int64
 public final class DiskReportField {
-    /// A change of the format needs a new tag.
-    private static final int TAG = 30_056;
-
     private static final int HEADER_BYTES = 3 * Long.BYTES + Short.BYTES;
     private static final int REPLICA_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
@@ -39,13 +37,13 @@ public final class DiskReportField {
                         .putLong(key.topicId().getLeastSignificantBits())
                         .putInt(key.partition())
                         .putLong(sizeBytes));
-        return new RawTaggedField(TAG, out.array());
+        return new RawTaggedField(Tags.DISK_REPORT, out.array());
     }
 
     /// Empty also if the field is malformed, which must not cost the node its heartbeat.
     static Optional<DiskReport> read(BrokerHeartbeatRequestData heartbeat) {
         for (RawTaggedField field : heartbeat.unknownTaggedFields()) {
-            if (field.tag() != TAG) continue;
+            if (field.tag() != Tags.DISK_REPORT) continue;
             try {
                 return Optional.of(read(ByteBuffer.wrap(field.data())));
             } catch (BufferUnderflowException malformed) {

@@ -1,5 +1,6 @@
 package io.chronik.server.controller;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.controller.topics.TopicIds;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -11,27 +12,24 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// A tagged field by which the controller recognizes a request that is retried after its response was lost. The
 /// node that received the request writes it, after [Requester] has removed any tagged fields of the client.
 final class IdempotencyKey {
-    /// Far above the tags that Kafka gives to fields.
-    private static final int TAG = 30_018;
-
     private IdempotencyKey() {}
 
     /// Gives the request a new key. Each submission is a new request; only its retries share the key.
     static void renew(ApiMessage request) {
         List<RawTaggedField> tags = request.unknownTaggedFields();
-        tags.removeIf(tag -> tag.tag() == TAG);
+        tags.removeIf(tag -> tag.tag() == Tags.IDEMPOTENCY_KEY);
         Uuid mark = Uuid.randomUuid();
         byte[] field = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(mark.getMostSignificantBits())
                 .putLong(mark.getLeastSignificantBits())
                 .array();
-        tags.add(new RawTaggedField(TAG, field));
+        tags.add(new RawTaggedField(Tags.IDEMPOTENCY_KEY, field));
         tags.sort(Comparator.comparingInt(RawTaggedField::tag)); // The protocol requires ascending tags.
     }
 
     static TopicIds topicIds(ApiMessage request) {
         for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() != TAG) continue;
+            if (tag.tag() != Tags.IDEMPOTENCY_KEY) continue;
             ByteBuffer field = ByteBuffer.wrap(tag.data());
             return new IdempotentTopicIds(new Uuid(field.getLong(), field.getLong()));
         }

@@ -1,5 +1,6 @@
 package io.chronik.server.controller;
 
+import io.chronik.base.Tags;
 import io.chronik.server.net.ClientRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,6 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// @param clientId empty if the client has none
 /// @param version the version of the client's request; the forwarded request may have another
 public record Requester(KafkaPrincipal principal, String clientId, short version) {
-    /// Far above the tags that Kafka gives to fields.
-    private static final int TAG = 30_017;
-
     private static final Requester NOBODY = new Requester(KafkaPrincipal.ANONYMOUS, "", Short.MAX_VALUE);
 
     public static Requester of(ClientRequest request) {
@@ -36,7 +34,7 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
         ByteBuffer field = ByteBuffer.allocate(texts[0].length + texts[1].length + texts[2].length + 14);
         for (byte[] text : texts) field.putInt(text.length).put(text);
         field.putShort(version);
-        tags.add(new RawTaggedField(TAG, field.array()));
+        tags.add(new RawTaggedField(Tags.REQUESTER, field.array()));
     }
 
     /// Whether a node sent the request on its own behalf.
@@ -47,7 +45,7 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
     /// Anonymous if the request has no such field.
     public static Requester of(ApiMessage request) {
         for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() == TAG) return read(ByteBuffer.wrap(tag.data()));
+            if (tag.tag() == Tags.REQUESTER) return read(ByteBuffer.wrap(tag.data()));
         }
         return NOBODY;
     }

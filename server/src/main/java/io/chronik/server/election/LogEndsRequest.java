@@ -1,5 +1,6 @@
 package io.chronik.server.election;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.partitions.LogComparison;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 ///     topicId uuid | partition int32 | leaderEpoch int32 | lastEpoch int32 | endOffset int64
 ///     | highWatermark int64 | damageEndOffset int64 | waitedMs int64
 public final class LogEndsRequest {
-    private static final int TAG = 30_121;
     private static final int REPLICA_BYTES = 6 * Long.BYTES + 3 * Integer.BYTES;
 
     private LogEndsRequest() {}
@@ -40,14 +40,14 @@ public final class LogEndsRequest {
                         .putLong(log.waitedMs()));
         var request =
                 new AssignReplicasToDirsRequestData().setBrokerId(report.node()).setBrokerEpoch(report.nodeEpoch());
-        request.unknownTaggedFields().add(new RawTaggedField(TAG, out.array()));
+        request.unknownTaggedFields().add(new RawTaggedField(Tags.LOG_ENDS, out.array()));
         return new AssignReplicasToDirsRequest.Builder(request);
     }
 
     /// Empty for a request that reports lost replicas.
     public static Optional<LogEnds.Report> read(AssignReplicasToDirsRequestData request) {
         return request.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == TAG)
+                .filter(field -> field.tag() == Tags.LOG_ENDS)
                 .findFirst()
                 .map(field -> new LogEnds.Report(
                         request.brokerId(),

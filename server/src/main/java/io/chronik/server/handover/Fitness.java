@@ -1,6 +1,7 @@
 package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
+import io.chronik.base.Tags;
 import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.lease.AppliedRoles;
 import io.chronik.server.lease.Lease;
@@ -57,7 +58,7 @@ public final class Fitness {
 
     /// The handlers of other nodes' requests.
     public ProtocolExtensions extensions() {
-        return new ProtocolExtensions(
-                Map.of(VoterStatus.TAG, VoterStatus.handler(log, image::current), SelfCheck.PING_TAG, check::onPing));
+        return new ProtocolExtensions(Map.of(
+                Tags.PEER_VOTER_STATUS, VoterStatus.handler(log, image::current), Tags.PEER_PING, check::onPing));
     }
 }

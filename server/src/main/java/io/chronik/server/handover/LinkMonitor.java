@@ -1,6 +1,7 @@
 package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
+import io.chronik.base.Tags;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
@@ -41,12 +42,12 @@ final class LinkMonitor {
     private static RawTaggedField padded(int first) {
         byte[] data = new byte[PING_BYTES];
         data[0] = (byte) first;
-        return new RawTaggedField(SelfCheck.PING_TAG, data);
+        return new RawTaggedField(Tags.PEER_PING, data);
     }
 
     /// Responds to a ping, and returns whether it asks for a check. Any thread.
     static boolean echo(ClientRequest ping) {
-        boolean alerts = TaggedFields.find(ping.body().data(), SelfCheck.PING_TAG, 1)
+        boolean alerts = TaggedFields.find(ping.body().data(), Tags.PEER_PING, 1)
                 .filter(in -> in.get() != 0)
                 .isPresent();
         DescribeClusterResponseData response = new DescribeClusterResponseData();

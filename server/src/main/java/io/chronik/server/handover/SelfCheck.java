@@ -26,8 +26,6 @@ import org.slf4j.LoggerFactory;
 /// A node that was replaced, and cannot apply the metadata that says so, *withdraws*: it closes its client
 /// connections, whose requests would otherwise wait for a leader that commits nothing.
 public final class SelfCheck {
-    public static final int PING_TAG = 30_141;
-
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
     private static final int TICKS_PER_SESSION = 4;
     private static final int STALE_AFTER_TICKS = 6;

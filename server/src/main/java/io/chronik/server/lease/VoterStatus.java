@@ -1,5 +1,6 @@
 package io.chronik.server.lease;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.api.ApiHandler;
@@ -22,14 +23,14 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// @param lastIndex the end of the voter's metadata log, committed or not
 /// @param replaced whether the voter's image has the asking node as fenced, stopping or handed over
 public record VoterStatus(long lastIndex, boolean replaced) {
-    public static final int TAG = 30_140;
     private static final int BYTES = Long.BYTES + 1;
 
     static DescribeClusterRequest.Builder request(int nodeId) {
         DescribeClusterRequestData request = new DescribeClusterRequestData();
         request.unknownTaggedFields()
                 .add(new RawTaggedField(
-                        TAG, ByteBuffer.allocate(Integer.BYTES).putInt(nodeId).array()));
+                        Tags.PEER_VOTER_STATUS,
+                        ByteBuffer.allocate(Integer.BYTES).putInt(nodeId).array()));
         return new DescribeClusterRequest.Builder(request);
     }
 
@@ -38,7 +39,7 @@ public record VoterStatus(long lastIndex, boolean replaced) {
     public static ApiHandler handler(MetadataLog log, Supplier<ClusterImage> image) {
         return request -> {
             MetadataLog.Position position = log.position();
-            request.reply(TaggedFields.find(request.body().data(), TAG, Integer.BYTES)
+            request.reply(TaggedFields.find(request.body().data(), Tags.PEER_VOTER_STATUS, Integer.BYTES)
                     .filter(_ -> position.votes())
                     .map(asker -> of(position, image.get(), asker.getInt()).response())
                     .orElseGet(() -> new DescribeClusterResponse(new DescribeClusterResponseData())));
@@ -55,7 +56,7 @@ public record VoterStatus(long lastIndex, boolean replaced) {
         DescribeClusterResponseData response = new DescribeClusterResponseData();
         response.unknownTaggedFields()
                 .add(new RawTaggedField(
-                        TAG,
+                        Tags.PEER_VOTER_STATUS,
                         ByteBuffer.allocate(BYTES)
                                 .putLong(lastIndex)
                                 .put((byte) (replaced ? 1 : 0))
@@ -64,6 +65,7 @@ public record VoterStatus(long lastIndex, boolean replaced) {
     }
 
     static Optional<VoterStatus> read(AbstractResponse response) {
-        return TaggedFields.find(response.data(), TAG, BYTES).map(in -> new VoterStatus(in.getLong(), in.get() != 0));
+        return TaggedFields.find(response.data(), Tags.PEER_VOTER_STATUS, BYTES)
+                .map(in -> new VoterStatus(in.getLong(), in.get() != 0));
     }
 }

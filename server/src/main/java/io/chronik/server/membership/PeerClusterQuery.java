@@ -1,5 +1,6 @@
 package io.chronik.server.membership;
 
+import io.chronik.base.Tags;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.peer.PeerNetwork;
@@ -13,10 +14,6 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Asks the node at a configured address which cluster it belongs to.
 public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.Query {
-    /// Marks a DescribeCluster request that wants [ClusterDiscovery#response], with the [QuorumId] as the cluster id.
-    /// An earlier release ignores it.
-    public static final int TAG = 30_060;
-
     private static final int TIMEOUT_MS = 1_000;
 
     @Override
@@ -26,7 +23,7 @@ public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.
 
     public CompletionStage<DescribeClusterResponseData> describe(HostPort address) {
         DescribeClusterRequestData request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+        request.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_CLUSTER_QUERY, new byte[0]));
         return network.to(address, Purpose.PROBE)
                 .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
                 .thenApply(answer -> {

@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.base.Tags;
 import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.checkpoint.LogStart;
 import java.nio.ByteBuffer;
@@ -36,7 +37,7 @@ record RangeCopy(
                 .put((byte) (tiered ? 1 : 0))
                 .put(batches.duplicate());
         DescribeClusterResponseData response = new DescribeClusterResponseData();
-        response.unknownTaggedFields().add(new RawTaggedField(RangeHandler.TAG, out.array()));
+        response.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_REPAIR, out.array()));
         return response;
     }
 

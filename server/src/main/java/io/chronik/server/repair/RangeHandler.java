@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.base.Tags;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.OffsetOutOfRange;
@@ -26,12 +27,11 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// Sends another replica the batches that it needs for a repair. Any open replica does, whatever its role.
 public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> image, Executor diskReaders)
         implements ApiHandler {
-    public static final int TAG = 30_130;
     static final int MAX_BYTES = 1 << 20;
 
     static Optional<ByteBuffer> fieldOf(Message message) {
         return message.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == TAG)
+                .filter(field -> field.tag() == Tags.PEER_REPAIR)
                 .findFirst()
                 .map(field -> ByteBuffer.wrap(field.data()));
     }

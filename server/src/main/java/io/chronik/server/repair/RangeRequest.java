@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.base.Tags;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -18,7 +19,7 @@ record RangeRequest(Uuid topicId, int partition, long fromOffset, long toOffset,
         out.putLong(topicId.getMostSignificantBits()).putLong(topicId.getLeastSignificantBits());
         out.putInt(partition).putLong(fromOffset).putLong(toOffset).putLong(proofOffset);
         DescribeClusterRequestData request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(RangeHandler.TAG, out.array()));
+        request.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_REPAIR, out.array()));
         return request;
     }
 

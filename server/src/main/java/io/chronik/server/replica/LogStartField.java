@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.base.Tags;
 import io.chronik.log.checkpoint.LogStart;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -7,15 +8,13 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// The leader's [LogStart] in a response to a follower. The confirmed offset is a tagged field, if it differs.
 final class LogStartField {
-    private static final int TAG = 30_124;
-
     private LogStartField() {}
 
     static PartitionData add(PartitionData response, LogStart start) {
         if (!start.isConfirmed()) {
             response.unknownTaggedFields()
                     .add(new RawTaggedField(
-                            TAG,
+                            Tags.LOG_START,
                             ByteBuffer.allocate(Long.BYTES)
                                     .putLong(start.confirmedOffset())
                                     .array()));
@@ -25,7 +24,7 @@ final class LogStartField {
 
     static LogStart in(PartitionData response) {
         for (RawTaggedField field : response.unknownTaggedFields()) {
-            if (field.tag() == TAG && field.size() == Long.BYTES)
+            if (field.tag() == Tags.LOG_START && field.size() == Long.BYTES)
                 return new LogStart(
                         response.logStartOffset(), ByteBuffer.wrap(field.data()).getLong());
         }

@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.base.Tags;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -10,19 +11,17 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// OFFSET_OUT_OF_RANGE response to a follower. The follower copies only the local tail, and could otherwise not
 /// recognize the retry of an older batch once it leads.
 final class ProducerStateField {
-    private static final int TAG = 30_095;
-
     private ProducerStateField() {}
 
     static PartitionData add(PartitionData response, Optional<ProducerSnapshot> producers) {
         producers.ifPresent(snapshot -> response.unknownTaggedFields()
-                .add(new RawTaggedField(TAG, snapshot.encode().array())));
+                .add(new RawTaggedField(Tags.PRODUCER_STATE, snapshot.encode().array())));
         return response;
     }
 
     static Optional<ProducerSnapshot> in(PartitionData response) {
         return response.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == TAG)
+                .filter(field -> field.tag() == Tags.PRODUCER_STATE)
                 .findFirst()
                 .flatMap(field -> ProducerSnapshot.decode(ByteBuffer.wrap(field.data())));
     }

@@ -1,6 +1,7 @@
 package io.chronik.server.scrub;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -17,8 +18,8 @@ import org.apache.kafka.common.Uuid;
 /// Compares a leader's committed batches with those of its in-sync followers. That finds what no checksum can: a
 /// valid batch in the wrong place, such as one that a lost truncation has left behind. All methods block.
 public final class ReplicaComparison {
-    static final int TAG = 30_123;
-    static final Extension<Request, Response> EXTENSION = new Extension<>(TAG, "scrubs", Request.class, Response.class);
+    static final Extension<Request, Response> EXTENSION =
+            new Extension<>(Tags.PEER_COMPARISON, "scrubs", Request.class, Response.class);
 
     private static final int TIMEOUT_MS = 10_000;
     /// A follower that has compacted less can have far more bytes for the same offsets.

@@ -2,6 +2,7 @@ package io.chronik.server.scrub;
 
 import io.chronik.admin.scrub.ScrubRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.server.config.DynamicLong;
@@ -23,15 +24,15 @@ public final class Scrubs {
         long startNs = System.nanoTime();
         Lazy<LocalScrubs> local = new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, startNs), repairs));
         Lazy<EpochDisputes> disputes = new Lazy<>(() -> new EpochDisputes(cluster.replicas(), comparison(cluster)));
-        Extensions.serve(cluster, ScrubRequest.TAG, () -> new ScrubService(cluster, local.get()));
+        Extensions.serve(cluster, Tags.SCRUB, () -> new ScrubService(cluster, local.get()));
         cluster.apis()
                 .addInterBrokerExtension(
-                        ScrubRequest.TAG,
+                        Tags.SCRUB,
                         request -> Thread.startVirtualThread(
                                 () -> Extensions.respond(request, ScrubRequest.EXTENSION, local.get()::handle)));
         cluster.apis()
                 .addInterBrokerExtension(
-                        ReplicaComparison.TAG,
+                        Tags.PEER_COMPARISON,
                         request -> node.lanes()
                                 .diskReaders()
                                 .execute(() -> Extensions.respond(

@@ -1,7 +1,7 @@
 package io.chronik.server.trash;
 
-import io.chronik.admin.trash.TrashRequest;
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TrashedTopic;
@@ -27,11 +27,11 @@ public final class NodeTrash {
     /// Call in the install phase.
     public static NodeTrash install(ClusterContext cluster, LogStore store, WallClock clock) {
         NodeTrash trash = new NodeTrash(cluster, store, clock);
-        Extensions.serve(cluster, TrashRequest.TAG, () -> new TrashService(cluster, trash.files.get(), clock));
-        Extensions.decide(cluster, TrashChange.TAG, () -> TrashChange.DECISION);
+        Extensions.serve(cluster, Tags.TRASH, () -> new TrashService(cluster, trash.files.get(), clock));
+        Extensions.decide(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
         cluster.apis()
                 .addInterBrokerExtension(
-                        TrashRequest.TAG,
+                        Tags.TRASH,
                         request -> request.offLoop(
                                 request.guarded(() -> TrashCopies.respond(request, trash.files.get()))));
         cluster.metadata().addListener(trash::onImage);

@@ -1,6 +1,7 @@
 package io.chronik.server.trash;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.trash.MissedMarkers;
@@ -15,10 +16,9 @@ import org.apache.kafka.common.Uuid;
 
 /// What a node asks the controller to do with the trash. Each can be repeated safely.
 public sealed interface TrashChange {
-    int TAG = 30_059;
-
     ControllerDecision<TrashChange, Result> DECISION = new ControllerDecision<>(
-            new Extension<>(TAG, "the trash for deleted topics", TrashChange.class, Result.class), TrashChange::decide);
+            new Extension<>(Tags.DECIDE_TRASH, "the trash for deleted topics", TrashChange.class, Result.class),
+            TrashChange::decide);
 
     /// Changes nothing. Once it is complete, the node's image has every deletion that was acknowledged before.
     record CatchUp() implements TrashChange {}

@@ -1,7 +1,7 @@
 package io.chronik.server.trash;
 
 import io.chronik.admin.extension.Extension;
-import io.chronik.admin.trash.TrashRequest;
+import io.chronik.base.Tags;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
@@ -32,7 +32,7 @@ record TrashCopies(Map<Uuid, Map<Integer, TrashFiles.Copy>> byTopic, List<Intege
 
     private static final int TIMEOUT_MS = 2_000;
     private static final Extension<Query, OfNode> EXTENSION =
-            new Extension<>(TrashRequest.TAG, "the trash for deleted topics", Query.class, OfNode.class);
+            new Extension<>(Tags.TRASH, "the trash for deleted topics", Query.class, OfNode.class);
 
     private record Query(Optional<Uuid> topicId) {}
 

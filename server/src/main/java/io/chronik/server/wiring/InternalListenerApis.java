@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
@@ -16,9 +17,7 @@ import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
-import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.repair.RangeHandler;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -52,11 +51,11 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 new ProtocolExtensions(Map.of(
-                                RangeHandler.TAG,
+                                Tags.PEER_REPAIR,
                                 node.replicas().repairs().handler(),
-                                ClockExchange.TAG,
+                                Tags.PEER_CLOCK,
                                 ClockExchange.handler(node.resources().clock()),
-                                PeerClusterQuery.TAG,
+                                Tags.PEER_CLUSTER_QUERY,
                                 node.resources().peers().discovery()))
                         .orElse(node.membership().fitness().extensions().orElse(describeCluster)));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {

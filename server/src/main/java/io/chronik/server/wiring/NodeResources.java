@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.base.Tags;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
@@ -126,7 +127,7 @@ public record NodeResources(
             NodeConfig config, MetadataDirectory directory, CompletableFuture<HostPort> ownAddress) {
         return request -> {
             boolean knowsRecoveries = request.body().data().unknownTaggedFields().stream()
-                    .anyMatch(field -> field.tag() == PeerClusterQuery.TAG);
+                    .anyMatch(field -> field.tag() == Tags.PEER_CLUSTER_QUERY);
             Optional<String> clusterId = directory.quorum().map(id -> knowsRecoveries ? id.toString() : id.clusterId());
             var _ = ownAddress.thenAccept(own ->
                     request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(

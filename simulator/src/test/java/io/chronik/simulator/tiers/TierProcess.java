@@ -1,5 +1,6 @@
 package io.chronik.simulator.tiers;
 
+import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -93,7 +94,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
     /// A decision that another node has forwarded to the controller.
     void onForwarded(ClientRequest request) {
         boolean isCommit =
-                request.body().data().unknownTaggedFields().stream().anyMatch(field -> field.tag() == CopyCommit.TAG);
+                request.body().data().unknownTaggedFields().stream().anyMatch(field -> field.tag() == Tags.DECIDE_COPY);
         if (isCommit) CopyCommit.DECISION.onForwarded(node.metadata(), request);
         else ClaimChanges.DECISION.onForwarded(node.metadata(), request);
     }

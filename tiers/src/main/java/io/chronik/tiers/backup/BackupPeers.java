@@ -3,6 +3,7 @@ package io.chronik.tiers.backup;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -12,7 +13,7 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 /// The requests about the backup that nodes send each other, on the internal listener.
 record BackupPeers(PeerNetwork network) {
     static final Extension<Request, Response> EXTENSION =
-            new Extension<>(NodeBackup.PEER_TAG, "backups", Request.class, Response.class);
+            new Extension<>(Tags.PEER_BACKUP, "backups", Request.class, Response.class);
 
     private static final int TIMEOUT_MS = 10_000;
 

@@ -43,8 +43,6 @@ import org.jspecify.annotations.Nullable;
 /// The backup on one node. It reports the node's progress to the controller, and runs the [BackupTask] on a virtual
 /// thread while this node is the controller. Thread-safe.
 public final class NodeBackup implements TierPart {
-    public static final int PEER_TAG = 30_085;
-
     private static final long POLL_MS = 250;
     private static final long FORWARD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     /// The controller asks at least once per interval, unless a request to the store hangs.

@@ -1,6 +1,7 @@
 package io.chronik.tiers.collect;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TierCommand;
@@ -12,11 +13,9 @@ import org.apache.kafka.common.Uuid;
 
 /// Replaces the [StoreClaim] on the controller, by compare-and-set.
 public final class ClaimChanges {
-    public static final int TAG = 30_083;
-
     /// The response is whether the metadata now has the new claim.
     public static final ControllerDecision<Change, Boolean> DECISION = new ControllerDecision<>(
-            new Extension<>(TAG, "tiered storage", Change.class, Boolean.class),
+            new Extension<>(Tags.DECIDE_STORE_CLAIM, "tiered storage", Change.class, Boolean.class),
             (change, context) -> decide(change, context.newest()));
 
     private ClaimChanges() {}

@@ -1,6 +1,7 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
@@ -23,10 +24,8 @@ import org.apache.kafka.common.config.ConfigResource;
 /// Leaders' changes to the remote logs of their partitions. The controller accepts or rejects each by itself, and
 /// accepts a repeated one again.
 public record CopyCommit(List<Change> changes) {
-    public static final int TAG = 30_081;
-
     public static final ControllerDecision<CopyCommit, Results> DECISION = new ControllerDecision<>(
-            new Extension<>(TAG, "tiered storage and backup", CopyCommit.class, Results.class),
+            new Extension<>(Tags.DECIDE_COPY, "tiered storage and backup", CopyCommit.class, Results.class),
             (commit, context) -> commit.decide(context.newest()));
 
     /// Keeps the command of a remote log within one record of the metadata log.

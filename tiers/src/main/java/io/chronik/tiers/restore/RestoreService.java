@@ -5,6 +5,7 @@ import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.restore.RestoreRequest.DescribeRestore;
 import io.chronik.admin.restore.RestoreRequest.RestoreFromBackup;
+import io.chronik.base.Tags;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.server.authorization.AdminChange;
@@ -26,9 +27,8 @@ import org.apache.kafka.common.resource.ResourceType;
 /// A restore needs ALTER on the cluster, because it reads a store with the node's credentials, and because the ACLs of
 /// this cluster say nothing about who could read the topic in a backup. It also needs CREATE on the new topic.
 public final class RestoreService implements ExtensionService<RestoreRequest, RestoreReport> {
-    public static final int DECISION_TAG = 30_089;
     public static final ControllerDecision<Creation, TopicOrigin> DECISION = new ControllerDecision<>(
-            new Extension<>(DECISION_TAG, "restores from a backup", Creation.class, TopicOrigin.class),
+            new Extension<>(Tags.DECIDE_RESTORE, "restores from a backup", Creation.class, TopicOrigin.class),
             (creation, context) -> {
                 Decision<TopicOrigin> decision = TopicCreation.decide(
                         creation.plan, context.newest(), context.settings(), context.catalog(), context.disks());

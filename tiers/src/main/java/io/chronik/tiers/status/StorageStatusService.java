@@ -3,6 +3,7 @@ package io.chronik.tiers.status;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatusRequest;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.authorization.AdminChange;
@@ -30,12 +31,10 @@ import org.apache.kafka.common.resource.ResourceType;
 /// the topics that the caller may not describe. Stateless.
 public record StorageStatusService(ClusterContext cluster, Supplier<NodeStorageStatus> local)
         implements ExtensionService<StorageStatusRequest, StorageStatus> {
-    public static final int PEER_TAG = 30_091;
-
     private static final int TIMEOUT_MS = 3_000;
     private static final Permission DESCRIBE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
     private static final Extension<StorageStatusRequest, NodeStorage> OF_NODE =
-            new Extension<>(PEER_TAG, "tiered storage", StorageStatusRequest.class, NodeStorage.class);
+            new Extension<>(Tags.PEER_STORAGE_STATUS, "tiered storage", StorageStatusRequest.class, NodeStorage.class);
 
     @Override
     public Extension<StorageStatusRequest, StorageStatus> extension() {

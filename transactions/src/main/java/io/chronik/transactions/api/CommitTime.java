@@ -1,5 +1,6 @@
 package io.chronik.transactions.api;
 
+import io.chronik.base.Tags;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.Transaction;
 import java.nio.ByteBuffer;
@@ -10,7 +11,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// transaction version 2, nothing else tells a restore to a time which markers belong together
 /// (`docs/design/backup.md`).
 final class CommitTime {
-    private static final int TAG = 30_171;
     private static final long NONE = -1;
 
     private CommitTime() {}
@@ -21,7 +21,7 @@ final class CommitTime {
 
     static long of(WriteTxnMarkersRequestData request) {
         for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == TAG && field.size() == Long.BYTES)
+            if (field.tag() == Tags.COMMIT_TIME && field.size() == Long.BYTES)
                 return ByteBuffer.wrap(field.data()).getLong();
         }
         return NONE;
@@ -31,6 +31,7 @@ final class CommitTime {
     static void putOn(WriteTxnMarkersRequestData request, MarkerWriter.End end) {
         request.unknownTaggedFields()
                 .add(new RawTaggedField(
-                        TAG, ByteBuffer.allocate(Long.BYTES).putLong(of(end)).array()));
+                        Tags.COMMIT_TIME,
+                        ByteBuffer.allocate(Long.BYTES).putLong(of(end)).array()));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.transactions.api;
 
+import io.chronik.base.Tags;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -18,21 +19,18 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /// @param givenUp how many requests it had given up when it sent this one
 /// @param leaderEpochs those that it is meant for
 record MarkerStamp(long sender, long givenUp, Map<TopicPartition, Integer> leaderEpochs) {
-    /// Far above the tags that Kafka gives to fields.
-    private static final int TAG = 30_027;
-
     void putOn(WriteTxnMarkersRequestData request) {
         List<TopicPartition> partitions = partitionsOf(request);
         ByteBuffer field =
                 ByteBuffer.allocate(sizeFor(partitions)).putLong(sender).putLong(givenUp);
         for (TopicPartition partition : partitions) field.putInt(leaderEpochs.getOrDefault(partition, -1));
-        request.unknownTaggedFields().add(new RawTaggedField(TAG, field.array()));
+        request.unknownTaggedFields().add(new RawTaggedField(Tags.MARKER_STAMP, field.array()));
     }
 
     /// An administrator's request has none.
     static Optional<MarkerStamp> of(WriteTxnMarkersRequestData request) {
         for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() == TAG) return parse(ByteBuffer.wrap(tag.data()), partitionsOf(request));
+            if (tag.tag() == Tags.MARKER_STAMP) return parse(ByteBuffer.wrap(tag.data()), partitionsOf(request));
         }
         return Optional.empty();
     }

@@ -1,15 +1,14 @@
 package io.chronik.admin.link.verify;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import java.util.List;
 import java.util.Map;
 
 /// A request to a node to read the source of a link. There is one for each method of [ClusterReader].
 public sealed interface SourceRead {
-    int TAG = 30_062;
-
     static Extension<SourceRead, Result> extension() {
-        return new Extension<>(TAG, "cluster links", SourceRead.class, Result.class);
+        return new Extension<>(Tags.LINK_SOURCE_READ, "cluster links", SourceRead.class, Result.class);
     }
 
     String link();

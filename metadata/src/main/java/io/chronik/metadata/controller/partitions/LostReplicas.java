@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.partitions;
 
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
@@ -21,8 +22,6 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 public final class LostReplicas {
     /// What Kafka calls DirectoryId.LOST.
     public static final Uuid LOST = new Uuid(0L, 2L);
-
-    private static final int PARTITION_EPOCH_TAG = 30_125;
 
     private final int node;
     private final ClusterImage image;
@@ -65,13 +64,13 @@ public final class LostReplicas {
 
     private static RawTaggedField field(int partitionEpoch) {
         return new RawTaggedField(
-                PARTITION_EPOCH_TAG,
+                Tags.PARTITION_EPOCH,
                 ByteBuffer.allocate(Integer.BYTES).putInt(partitionEpoch).array());
     }
 
     private static boolean isOutdated(AssignReplicasToDirsRequestData.PartitionData entry, PartitionImage state) {
         return entry.unknownTaggedFields().stream()
-                .anyMatch(sent -> sent.tag() == PARTITION_EPOCH_TAG && !sent.equals(field(state.partitionEpoch())));
+                .anyMatch(sent -> sent.tag() == Tags.PARTITION_EPOCH && !sent.equals(field(state.partitionEpoch())));
     }
 
     private Errors lose(Uuid topicId, AssignReplicasToDirsRequestData.PartitionData entry) {

@@ -1,6 +1,6 @@
 package io.chronik.server.holds.status;
 
-import io.chronik.admin.holds.HoldsRequest;
+import io.chronik.base.Tags;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
@@ -18,10 +18,10 @@ public final class HoldStatus {
         HoldReport report = cluster.replicas().holds().report();
         cluster.node().health().add(() -> report.findings(cluster.node().clock().retentionNowMs()));
         cluster.node().metrics().register(families -> collect(families, report));
-        Extensions.serve(cluster, HoldsRequest.TAG, () -> new HoldsService(cluster));
+        Extensions.serve(cluster, Tags.HOLDS, () -> new HoldsService(cluster));
         cluster.apis()
                 .addInterBrokerExtension(
-                        HoldsService.PEER_TAG,
+                        Tags.PEER_HOLDS,
                         request -> Thread.startVirtualThread(
                                 request.guarded(() -> new HoldsService(cluster).respondToPeer(request))));
     }

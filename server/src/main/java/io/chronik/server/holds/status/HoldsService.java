@@ -3,6 +3,7 @@ package io.chronik.server.holds.status;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.admin.holds.TopicHolds;
+import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.holds.HoldKind;
@@ -28,11 +29,9 @@ import org.apache.kafka.common.resource.ResourceType;
 /// Collects the holds on a topic from its leaders. It needs DESCRIBE on the topic, and names only the groups that
 /// the caller may describe. Stateless.
 record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsRequest, TopicHolds> {
-    static final int PEER_TAG = 30_162;
-
     private static final int TIMEOUT_MS = 3_000;
     private static final Extension<HoldsRequest, TopicHolds> OF_NODE =
-            new Extension<>(PEER_TAG, "holds", HoldsRequest.class, TopicHolds.class);
+            new Extension<>(Tags.PEER_HOLDS, "holds", HoldsRequest.class, TopicHolds.class);
 
     @Override
     public Extension<HoldsRequest, TopicHolds> extension() {

@@ -1,6 +1,7 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
@@ -34,7 +35,7 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 final class ClusterLeadership implements Leadership {
     private static final int TIMEOUT_MS = 2_000;
     private static final Extension<DescribeLogs, LeaderLogs> EXTENSION =
-            new Extension<>(ParquetCopies.PEER_TAG, "Parquet copies", DescribeLogs.class, LeaderLogs.class);
+            new Extension<>(Tags.PEER_LEADER_LOGS, "Parquet copies", DescribeLogs.class, LeaderLogs.class);
 
     private final ClusterContext cluster;
     private final BooleanSupplier isServing;

@@ -3,6 +3,7 @@ package io.chronik.sql.copies.node;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TopicImage;
@@ -11,7 +12,6 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.Route;
-import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Adds Parquet copies to a node, in the phases of a feature. Nothing else is loaded until a topic enables them.
 public final class ParquetCopies {
     static final String ENABLE = "chronik.sql.parquet.enable";
-    static final int PEER_TAG = 30_104;
-
     private final Lazy<NodeCopies> copies;
     private volatile @Nullable ServingContext serving;
 
@@ -42,11 +40,11 @@ public final class ParquetCopies {
     }
 
     public void install(ClusterContext cluster) {
-        Extensions.serve(cluster, CopiesRequest.TAG, () -> new CopiesService(cluster, copies::ifBuilt));
+        Extensions.serve(cluster, Tags.PARQUET_COPIES, () -> new CopiesService(cluster, copies::ifBuilt));
         cluster.apis()
                 .stateless()
                 .addInterBrokerExtension(
-                        PEER_TAG,
+                        Tags.PEER_LEADER_LOGS,
                         request -> request.offLoop(request.guarded(() -> ClusterLeadership.respond(cluster, request))));
     }
 

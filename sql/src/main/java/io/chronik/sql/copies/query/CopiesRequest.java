@@ -2,15 +2,15 @@ package io.chronik.sql.copies.query;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.base.Tags;
 import io.chronik.sql.copies.plan.CopyFile;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
 /// What the child of a query asks its node, in the name of the query's principal.
 public sealed interface CopiesRequest {
-    int TAG = 30_103;
     Extension<CopiesRequest, Found> EXTENSION =
-            new Extension<>(TAG, "Parquet copies", CopiesRequest.class, Found.class);
+            new Extension<>(Tags.PARQUET_COPIES, "Parquet copies", CopiesRequest.class, Found.class);
 
     Uuid topicId();
 

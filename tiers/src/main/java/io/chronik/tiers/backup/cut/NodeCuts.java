@@ -1,6 +1,7 @@
 package io.chronik.tiers.backup.cut;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
@@ -21,9 +22,8 @@ import org.apache.kafka.common.Uuid;
 
 /// Carries the requests of a cut between nodes, and serves them on this one. Thread-safe.
 public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNodes {
-    public static final int PEER_TAG = 30_170;
     private static final Extension<CutNodes.Request, CutNodes.Response> EXTENSION =
-            new Extension<>(PEER_TAG, "consistent backups", CutNodes.Request.class, CutNodes.Response.class);
+            new Extension<>(Tags.PEER_CUT, "consistent backups", CutNodes.Request.class, CutNodes.Response.class);
 
     /// How long commits wait if the controller never resumes them.
     private static final long PAUSE_MS = 2_000;

@@ -1,6 +1,7 @@
 package io.chronik.tiers.restore.load;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.InternalTopics;
@@ -34,9 +35,8 @@ import org.slf4j.LoggerFactory;
 /// Loads the partitions in mode LOADING that this node is the leader of, each on a virtual thread. Internal topics do
 /// not wait for others. A failed load is tried again until it succeeds, or the topic is deleted.
 public final class PartitionLoader implements TierPart {
-    public static final int TAG = 30_088;
     public static final ControllerDecision<LoadedPartitions, Ended> DECISION = new ControllerDecision<>(
-            new Extension<>(TAG, "restores from a backup", LoadedPartitions.class, Ended.class),
+            new Extension<>(Tags.DECIDE_LOADED, "restores from a backup", LoadedPartitions.class, Ended.class),
             (loaded, context) ->
                     new Decision<>(loaded.commands(context.newest(), hasBackup(context.settings())), new Ended()));
 
