@@ -53,20 +53,15 @@ public final class LinksFeature implements Feature {
         links = lazy;
         Extensions.serve(cluster, Tags.LINKS, () -> lazy.get().service());
         Extensions.serve(cluster, Tags.LINK_SOURCE_READ, () -> new SourceReadService(cluster));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_LINK_KEY,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> new LinkCredentials(cluster).handle(request))));
+        Extensions.servePeers(
+                cluster.apis(), Tags.PEER_LINK_KEY, request -> new LinkCredentials(cluster).handle(request));
         Extensions.decide(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_LINK_BARRIER, request -> LeaderBarrier.handle(cluster.metadata(), request));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_LINK_PROGRESS,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> lazy.get().fetchers().handle(request))));
+        Extensions.servePeers(
+                cluster.apis(), Tags.PEER_LINK_BARRIER, request -> LeaderBarrier.handle(cluster, request));
+        Extensions.servePeers(
+                cluster.apis(),
+                Tags.PEER_LINK_PROGRESS,
+                request -> lazy.get().fetchers().handle(request));
     }
 
     @Override

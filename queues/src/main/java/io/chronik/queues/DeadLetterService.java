@@ -55,12 +55,8 @@ final class DeadLetterService implements HoldSource {
         states = store;
         cluster = installed;
         Extensions.serve(installed, Tags.REDRIVE, () -> redrives.get().service());
-        installed
-                .apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_REDRIVE,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> redrives.get().onPeerRequest(request))));
+        Extensions.servePeers(
+                installed.apis(), Tags.PEER_REDRIVE, request -> redrives.get().onPeerRequest(request));
         installed.replicas().holds().register(this);
     }
 

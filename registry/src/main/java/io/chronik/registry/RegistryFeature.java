@@ -15,6 +15,7 @@ import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.Listeners;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
@@ -89,11 +90,10 @@ public final class RegistryFeature implements Feature {
         registry = lazy;
         installValidation(cluster);
         cluster.node().health().add(() -> findings(cluster.metadata(), cluster.nodeId()));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_REGISTRY,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> lazy.get().peerHandler().handle(request))));
+        Extensions.servePeers(
+                cluster.apis(),
+                Tags.PEER_REGISTRY,
+                request -> lazy.get().peerHandler().handle(request));
         if (cluster.node().config().settings().flag(ENABLE)) {
             cluster.apis()
                     .addExtension(

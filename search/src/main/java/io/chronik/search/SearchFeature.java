@@ -61,11 +61,8 @@ public final class SearchFeature implements Feature {
         context.node().lifecycle().onStop(search);
         context.node().guard().onDisabled(search::close);
         Extensions.serve(context, Tags.SEARCH, () -> new SearchService(search.get()));
-        context.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_SEARCH,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> search.get().onPeerRequest(request))));
+        Extensions.servePeers(
+                context.apis(), Tags.PEER_SEARCH, request -> search.get().onPeerRequest(request));
     }
 
     @Override

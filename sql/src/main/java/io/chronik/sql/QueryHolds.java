@@ -8,7 +8,7 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 /// Holds the topics that a query is reading on any node, so that it does not fail halfway. A query ends with its
 /// node, so a node that does not respond holds nothing. Thread-safe.
 final class QueryHolds implements HoldSource {
-    private static final int TIMEOUT_MS = 1_000;
 
     record ListReadTopics() {}
 
@@ -60,7 +59,7 @@ final class QueryHolds implements HoldSource {
     }
 
     void respondToPeer(ClientRequest request) {
-        Extensions.respond(request, extension(), _ -> new ReadTopics(ownTopics()));
+        call().respond(request, _ -> new ReadTopics(ownTopics()));
     }
 
     private List<String> ownTopics() {
@@ -75,16 +74,15 @@ final class QueryHolds implements HoldSource {
     }
 
     private CompletableFuture<List<String>> ask(int nodeId) {
-        return Extensions.ask(
-                        cluster.peers().to(nodeId, PeerNetwork.Purpose.QUERY_HOLDS),
-                        extension(),
-                        new ListReadTopics(),
-                        TIMEOUT_MS)
-                .thenApply(read -> read.map(ReadTopics::names).orElse(List.of()))
+        return call().send(cluster.peers(), nodeId, new ListReadTopics())
+                .thenApply(ReadTopics::names)
                 .exceptionally(_ -> List.of());
     }
 
-    private static Extension<ListReadTopics, ReadTopics> extension() {
-        return new Extension<>(Tags.PEER_QUERY_HOLDS, "holds", ListReadTopics.class, ReadTopics.class);
+    private static PeerCall<ListReadTopics, ReadTopics> call() {
+        return new PeerCall<>(
+                new Extension<>(Tags.PEER_QUERY_HOLDS, "holds", ListReadTopics.class, ReadTopics.class),
+                PeerNetwork.Purpose.QUERY_HOLDS,
+                1_000);
     }
 }

@@ -71,10 +71,7 @@ public final class SqlFeature implements Feature {
         Extensions.serve(context, Tags.TIME_LIMITS, () -> new TimeLimitService(context));
         QueryHolds holds = new QueryHolds(context, queries);
         context.replicas().holds().register(holds);
-        context.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_QUERY_HOLDS,
-                        request -> request.offLoop(request.guarded(() -> holds.respondToPeer(request))));
+        Extensions.servePeers(context.apis(), Tags.PEER_QUERY_HOLDS, holds::respondToPeer);
         copies.install(context);
     }
 

@@ -30,10 +30,8 @@ public final class TelemetryFeature implements Feature {
         ApiRegistry apis = cluster.apis();
         // A node that tracks no clients still asks the others.
         Extensions.serve(cluster, Tags.CLIENT_LIST, () -> telemetry.get().directory());
-        apis.addInterBrokerExtension(
-                Tags.CLIENT_LIST,
-                request -> request.offLoop(
-                        request.guarded(() -> telemetry.get().directory().onPeerQuery(request))));
+        Extensions.servePeers(
+                apis, Tags.CLIENT_LIST, request -> telemetry.get().directory().onPeerQuery(request));
         if (!cluster.node().config().settings().flag("chronik.telemetry.enable")) return;
 
         // As in Kafka, these need no permission.

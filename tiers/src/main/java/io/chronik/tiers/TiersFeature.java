@@ -100,28 +100,23 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
         Extensions.decide(cluster, Tags.DECIDE_STORE_CLAIM, () -> ClaimChanges.DECISION);
         Extensions.serve(cluster, Tags.BACKUP, () -> new BackupService(hasStore ? tiers().backup() : Optional.empty()));
         if (hasStore)
-            cluster.apis()
-                    .addInterBrokerExtension(
-                            Tags.PEER_BACKUP,
-                            request -> Thread.startVirtualThread(request.guarded(
-                                    () -> tiers().backup().orElseThrow().handle(request))));
+            Extensions.servePeers(
+                    cluster.apis(),
+                    Tags.PEER_BACKUP,
+                    request -> tiers().backup().orElseThrow().handle(request));
         if (hasStore)
-            cluster.apis()
-                    .addInterBrokerExtension(
-                            Tags.PEER_CUT,
-                            request -> Thread.startVirtualThread(
-                                    request.guarded(() -> new NodeCuts(cluster, tiers().copier()).handle(request))));
+            Extensions.servePeers(
+                    cluster.apis(), Tags.PEER_CUT, request -> new NodeCuts(cluster, tiers().copier()).handle(request));
         installStatus(cluster);
         cluster.metadata().addListener(delta -> onImage(delta, hasStore));
     }
 
     private void installStatus(ClusterContext cluster) {
         Extensions.serve(cluster, Tags.STORAGE_STATUS, () -> new StorageStatusService(cluster, () -> status(cluster)));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_STORAGE_STATUS,
-                        request -> request.offLoop(
-                                request.guarded(() -> StorageStatusService.respondToPeer(request, status(cluster)))));
+        Extensions.servePeers(
+                cluster.apis(),
+                Tags.PEER_STORAGE_STATUS,
+                request -> StorageStatusService.respondToPeer(request, status(cluster)));
         cluster.node().metrics().register(families -> status(cluster).collect(families));
         cluster.node().health().add(() -> status(cluster).findings());
     }

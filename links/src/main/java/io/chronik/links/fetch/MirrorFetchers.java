@@ -1,6 +1,5 @@
 package io.chronik.links.fetch;
 
-import io.chronik.base.Tags;
 import io.chronik.links.progress.LinkReport;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
@@ -25,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// The fetchers of this node, one for each link that is not promoted. It follows the metadata and the replicas' roles,
 /// and gathers the progress of mirror partitions from their leaders. Thread-safe.
@@ -153,13 +150,9 @@ public final class MirrorFetchers implements AutoCloseable {
                 : "its leader, node " + leader + ", has not reported its progress";
     }
 
-    /// Serves another node's request with the tag [Tags#PEER_LINK_PROGRESS]. Does not block.
+    /// Serves another node's request. Blocks.
     public void handle(ClientRequest request) {
-        Thread.startVirtualThread(request.guarded(() -> {
-            var asked = LinkPeers.EXTENSION.requestIn(
-                    (DescribeClusterRequestData) request.body().data());
-            request.reply(new DescribeClusterResponse(LinkPeers.EXTENSION.response(respond(asked))));
-        }));
+        LinkPeers.CALL.respond(request, this::respond);
     }
 
     private LinkPeers.Response respond(LinkPeers.Request request) {

@@ -7,7 +7,7 @@ import io.chronik.links.source.SourceConfig;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerNetwork;
@@ -23,10 +23,11 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 /// Encrypts and decrypts the client properties of links. A node that lacks a generated key gets it from another
 /// node. The methods block, and throw `InvalidConfigurationException`. Stateless.
 public record LinkCredentials(ClusterContext cluster) {
-    private static final Extension<Key, Key> EXTENSION =
-            new Extension<>(Tags.PEER_LINK_KEY, "encrypted link credentials", Key.class, Key.class);
+    private static final PeerCall<Key, Key> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_LINK_KEY, "encrypted link credentials", Key.class, Key.class),
+            PeerNetwork.Purpose.LINK_THROTTLE,
+            3_000);
     private static final int KEY_BYTES = 32;
-    private static final int TIMEOUT_MS = 3_000;
 
     /// As a request, it stores the key if it has one. The response has what the node has stored.
     record Key(Uuid id, Optional<String> base64) {
@@ -112,19 +113,14 @@ public record LinkCredentials(ClusterContext cluster) {
     private List<CompletableFuture<Optional<Key>>> askPeers(Key request) {
         return cluster.metadata().image().nodes().keySet().stream()
                 .filter(node -> node != cluster.nodeId())
-                .map(node -> Extensions.ask(
-                                cluster.peers().to(node, PeerNetwork.Purpose.LINK_THROTTLE),
-                                EXTENSION,
-                                request,
-                                TIMEOUT_MS)
-                        .exceptionally(_ -> Optional.empty()))
+                .map(node -> CALL.trySend(cluster.peers(), node, request))
                 .toList();
     }
 
-    /// Serves another node's request with [Tags#PEER_LINK_KEY].
+    /// Serves another node's request.
     public void handle(ClientRequest request) {
         KeyFiles files = KeyFiles.of(cluster);
-        Extensions.respond(request, EXTENSION, key -> {
+        CALL.respond(request, key -> {
             if (files.read(key.id()).isEmpty()) key.bytes().ifPresent(bytes -> files.write(key.id(), bytes));
             return Key.of(key.id(), files.read(key.id()));
         });

@@ -7,23 +7,22 @@ import io.chronik.links.control.LinkChanges;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.link.Mirror;
-import io.chronik.server.api.AsyncResponses;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.server.peer.PeerNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Waits until the leaders of some topics have applied all committed metadata. A leader that has not yet seen a
 /// promotion would reject a producer with an error that it does not retry.
 public final class LeaderBarrier {
-    private static final Extension<LinkChange.CatchUp, Boolean> EXTENSION =
-            new Extension<>(Tags.PEER_LINK_BARRIER, "cluster links", LinkChange.CatchUp.class, Boolean.class);
     private static final int TIMEOUT_MS = 2_000;
+    private static final PeerCall<LinkChange.CatchUp, Boolean> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_LINK_BARRIER, "cluster links", LinkChange.CatchUp.class, Boolean.class),
+            PeerNetwork.Purpose.LINK_PROBES,
+            TIMEOUT_MS);
 
     private LeaderBarrier() {}
 
@@ -36,31 +35,19 @@ public final class LeaderBarrier {
                 .filter(PartitionImage::hasLeader)
                 .map(PartitionImage::leader)
                 .distinct()
-                .map(leader -> ask(cluster, leader)
+                .map(leader -> CALL.send(cluster, leader, new LinkChange.CatchUp(), change -> catchUp(cluster, change))
                         .completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS)
                         .exceptionally(_ -> false))
                 .toList();
         leaders.forEach(CompletableFuture::join);
     }
 
-    /// Serves another node's request. Does not block.
-    public static void handle(MetadataService metadata, ClientRequest request) {
-        AsyncResponses.reply(request, catchUp(metadata), _ -> new DescribeClusterResponse(EXTENSION.response(true)));
+    /// Serves another node's request. Blocks.
+    public static void handle(ClusterContext cluster, ClientRequest request) {
+        CALL.respond(request, change -> catchUp(cluster, change));
     }
 
-    private static CompletableFuture<Boolean> ask(ClusterContext cluster, int nodeId) {
-        if (nodeId == cluster.nodeId()) return catchUp(cluster.metadata());
-        return cluster.peers()
-                .to(nodeId, Purpose.LINK_PROBES)
-                .send(new DescribeClusterRequest.Builder(EXTENSION.request(new LinkChange.CatchUp())), TIMEOUT_MS)
-                .thenApply(response -> {
-                    response.release().run();
-                    return true;
-                })
-                .toCompletableFuture();
-    }
-
-    private static CompletableFuture<Boolean> catchUp(MetadataService metadata) {
-        return LinkChanges.DECISION.submit(metadata, new LinkChange.CatchUp());
+    private static boolean catchUp(ClusterContext cluster, LinkChange.CatchUp change) {
+        return LinkChanges.DECISION.await(cluster.metadata(), change);
     }
 }

@@ -18,6 +18,7 @@ import io.chronik.server.Node;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.extension.ControllerDecision;
+import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.Features;
@@ -150,9 +151,10 @@ final class LinkedNodes implements AutoCloseable {
                     (topicId, cause) -> CompletableFuture.runAsync(
                             () -> setState(topicId, new MirrorState.Failed(cause)), Thread::startVirtualThread)));
             fetchers.put(cluster.nodeId(), lazy);
-            cluster.apis()
-                    .addInterBrokerExtension(
-                            Tags.PEER_LINK_PROGRESS, request -> lazy.get().handle(request));
+            Extensions.servePeers(
+                    cluster.apis(),
+                    Tags.PEER_LINK_PROGRESS,
+                    request -> lazy.get().handle(request));
             cluster.node()
                     .metrics()
                     .register(

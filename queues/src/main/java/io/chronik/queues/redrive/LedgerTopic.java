@@ -8,6 +8,7 @@ import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.replication.Partition;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.InternalTopicCreator;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.Map;
@@ -18,17 +19,15 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// The ledger's internal topic, and the way to its leader. Thread-safe.
 ///
 /// @param local handles a request on this node, and may block
 record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerResponse> local) implements LedgerClient {
     private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
-    private static final int TIMEOUT_MS = 12_000;
+
+    static final PeerCall<LedgerRequest, LedgerResponse> CALL =
+            new PeerCall<>(LedgerRequest.extension(), Purpose.REDRIVE, 12_000);
 
     /// The topic's own configs, so that no default of the cluster can delete or reject a page. Without the topic,
     /// waiting records would be forgotten and finished ones redriven again, so it is protected.
@@ -78,22 +77,6 @@ record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerRespons
     }
 
     CompletionStage<LedgerResponse> sendTo(int nodeId, LedgerRequest request) {
-        if (nodeId == cluster.nodeId())
-            return CompletableFuture.supplyAsync(() -> local.apply(request), Thread::startVirtualThread);
-        var carrier =
-                new DescribeClusterRequest.Builder(LedgerRequest.extension().request(request));
-        return cluster.peers()
-                .to(nodeId, Purpose.REDRIVE)
-                .send(carrier, TIMEOUT_MS)
-                .thenApply(response -> {
-                    response.release().run();
-                    return responseIn(((DescribeClusterResponse) response.body()).data());
-                });
-    }
-
-    private static LedgerResponse responseIn(DescribeClusterResponseData carrier) {
-        if (carrier.errorCode() != Errors.NONE.code())
-            throw Errors.forCode(carrier.errorCode()).exception(carrier.errorMessage());
-        return LedgerRequest.extension().responseIn(carrier).orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception);
+        return CALL.send(cluster, nodeId, request, local);
     }
 }

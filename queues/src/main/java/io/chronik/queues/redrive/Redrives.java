@@ -9,7 +9,6 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
@@ -23,9 +22,6 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Redrive on one node: the queues of the share partitions that it leads, the ledger if it leads that, and the
 /// requests of clients and other nodes. Thread-safe.
@@ -104,17 +100,7 @@ public final class Redrives implements Redriven.Factory {
 
     /// Handles a request of another node. Blocks.
     public void onPeerRequest(ClientRequest request) {
-        var extension = LedgerRequest.extension();
-        DescribeClusterResponseData response;
-        try {
-            response = extension.response(handle(extension.requestIn(
-                    (DescribeClusterRequestData) request.body().data())));
-        } catch (ApiException e) {
-            response = new DescribeClusterResponseData()
-                    .setErrorCode(ErrorMapping.of(e).code())
-                    .setErrorMessage(e.getMessage());
-        }
-        request.reply(new DescribeClusterResponse(response));
+        LedgerTopic.CALL.respond(request, this::handle);
     }
 
     private LedgerResponse handle(LedgerRequest request) {

@@ -5,6 +5,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.List;
@@ -12,17 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Tells the leader of a partition that an operator has reset or deleted a share group's state for it. Otherwise it
 /// would deliver from the old position until its next write is fenced. Any thread.
 final class ResetNotices implements ApiHandler {
-    private static final int TIMEOUT_MS = 2_000;
-    private static final Extension<Reset, Noted> EXTENSION =
-            new Extension<>(Tags.PEER_SHARE_RESET, "share groups", Reset.class, Noted.class);
+    private static final PeerCall<Reset, Noted> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_SHARE_RESET, "share groups", Reset.class, Noted.class),
+            PeerNetwork.Purpose.SHARE_ADMIN,
+            2_000);
 
     private final int nodeId;
     private final MetadataService metadata;
@@ -51,20 +50,16 @@ final class ResetNotices implements ApiHandler {
                 .orElse(PartitionImage.NO_LEADER);
         if (leader == nodeId) tell(key);
         if (leader == nodeId || leader == PartitionImage.NO_LEADER) return CompletableFuture.completedFuture(null);
-        var request = EXTENSION.request(new Reset(key.groupId(), key.topicId(), key.partition()));
-        return peers.to(leader, PeerNetwork.Purpose.SHARE_ADMIN)
-                .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
-                .thenAccept(response -> response.release().run())
-                .exceptionally(_ -> null)
-                .toCompletableFuture();
+        return CALL.trySend(peers, leader, new Reset(key.groupId(), key.topicId(), key.partition()))
+                .thenAccept(_ -> {});
     }
 
     @Override
     public void handle(ClientRequest request) {
-        Reset reset =
-                EXTENSION.requestIn((DescribeClusterRequestData) request.body().data());
-        tell(SharePartitionKey.getInstance(reset.groupId(), reset.topicId(), reset.partition()));
-        request.reply(new DescribeClusterResponse(EXTENSION.response(new Noted())));
+        CALL.respond(request, reset -> {
+            tell(SharePartitionKey.getInstance(reset.groupId(), reset.topicId(), reset.partition()));
+            return new Noted();
+        });
     }
 
     private void tell(SharePartitionKey key) {

@@ -30,7 +30,7 @@ final class NodeQueueStatus {
         OldestRecords oldest = new OldestRecords(
                 id -> cluster.replicas().find(id).map(replica -> replica.view().whole()));
         LedQueues led = new LedQueues(cluster.metadata()::image, runtime, oldest);
-        this.leaders = new PeerLeaders(cluster.nodeId(), led, cluster.peers());
+        this.leaders = new PeerLeaders(cluster, led);
         this.reader = new QueueStatusReader(cluster.metadata()::image, leaders);
         this.monitor = new QueueMonitor(before -> CoordinatedGroups.of(cluster, before), reader);
     }

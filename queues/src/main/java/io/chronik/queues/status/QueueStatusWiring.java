@@ -22,11 +22,8 @@ public final class QueueStatusWiring {
             Supplier<Optional<SharePartitions>> runtimeIfUsed) {
         Lazy<NodeQueueStatus> status = new Lazy<>(() -> new NodeQueueStatus(cluster, runtime, runtimeIfUsed));
         Extensions.serve(cluster, Tags.QUEUE_STATUS, () -> status.get().service());
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.QUEUE_STATUS,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> status.get().respondToPeer(request))));
+        Extensions.servePeers(
+                cluster.apis(), Tags.QUEUE_STATUS, request -> status.get().respondToPeer(request));
         cluster.node().metrics().register(families -> {
             if (hasShareGroups(cluster)) status.get().collect(families);
             else QueueMetrics.collectNothing(families);

@@ -17,9 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Search on one node, for HTTP and the CLI alike: it authorizes, dispatches, counts and audits each request. Its
 /// methods block, except [#onMetadataChanged]. Thread-safe.
@@ -130,13 +128,11 @@ public final class NodeSearch implements AutoCloseable {
     }
 
     public void onPeerRequest(ClientRequest carrier) {
-        PeerReply reply = switch (PeerReply.EXTENSION.requestIn(
-                (DescribeClusterRequestData) carrier.body().data())) {
+        SearchPeers.SEARCH.respond(carrier, request -> switch (request) {
             case PeerRequest.ListCopies(List<Uuid> ids) ->
                 new PeerReply.Copies(dispatcher.copies(cluster.nodeId(), ids).join());
             case PeerRequest.Execute execute -> dispatcher.execute(execute);
-        };
-        carrier.reply(new DescribeClusterResponse(PeerReply.EXTENSION.response(reply)));
+        });
     }
 
     public List<String> findings() {

@@ -1,26 +1,26 @@
 package io.chronik.search.node;
 
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.peer.PeerConnection;
+import io.chronik.server.net.response.ErrorResponses;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /// Sends [PeerRequest]s to other nodes. Thread-safe.
 final class SearchPeers {
-    private static final int STATUS_TIMEOUT_MS = 2_000;
-    private static final int SEARCH_TIMEOUT_MS = (int) SearchProcess.SEARCH_TIMEOUT_MS + 15_000;
+    static final PeerCall<PeerRequest, PeerReply> SEARCH = new PeerCall<>(
+            PeerReply.EXTENSION, PeerNetwork.Purpose.SEARCH, (int) SearchProcess.SEARCH_TIMEOUT_MS + 15_000);
+
+    private static final PeerCall<PeerRequest, PeerReply> STATUS =
+            new PeerCall<>(PeerReply.EXTENSION, PeerNetwork.Purpose.SEARCH_STATUS, 2_000);
     private static final long LIVENESS_CHECK_MS = 200;
     private static final String SILENT = "the node is not responding";
 
@@ -47,8 +47,8 @@ final class SearchPeers {
     /// Completes with an empty list if the node does not respond.
     CompletableFuture<List<IndexCopy>> copies(int nodeId, List<Uuid> topicIds) {
         if (!isLive(nodeId)) return CompletableFuture.completedFuture(List.of());
-        PeerConnection connection = cluster.peers().to(nodeId, PeerNetwork.Purpose.SEARCH_STATUS);
-        return send(connection, new PeerRequest.ListCopies(topicIds), STATUS_TIMEOUT_MS)
+        return STATUS.send(cluster.peers(), nodeId, new PeerRequest.ListCopies(topicIds))
+                .exceptionally(SearchPeers::failed)
                 .thenApply(reply -> {
                     if (reply instanceof PeerReply.Failed(String reason)) problems.put(nodeId, reason);
                     else problems.remove(nodeId);
@@ -64,8 +64,8 @@ final class SearchPeers {
     /// Blocks until the node responds, or is fenced.
     PeerReply execute(int nodeId, PeerRequest.Execute request) {
         int slot = takeSlot(nodeId);
-        CompletableFuture<PeerReply> reply = send(
-                        cluster.peers().to(nodeId, PeerNetwork.Purpose.SEARCH, slot), request, SEARCH_TIMEOUT_MS)
+        CompletableFuture<PeerReply> reply = SEARCH.send(cluster.peers(), nodeId, slot, request)
+                .exceptionally(SearchPeers::failed)
                 .whenComplete((_, _) -> freeSlot(nodeId, slot));
         while (isLive(nodeId)) {
             Optional<PeerReply> arrived = reply.thenApply(Optional::of)
@@ -87,24 +87,8 @@ final class SearchPeers {
         busySlots.getOrDefault(nodeId, new BitSet()).clear(slot);
     }
 
-    /// The response may be large, so it is not parsed on the event loop that receives it.
-    private static CompletableFuture<PeerReply> send(PeerConnection connection, PeerRequest request, int timeoutMs) {
-        return connection
-                .send(new DescribeClusterRequest.Builder(PeerReply.EXTENSION.request(request)), timeoutMs)
-                .thenApplyAsync(
-                        response -> {
-                            response.release().run();
-                            var carrier = (DescribeClusterResponseData)
-                                    response.body().data();
-                            String problem = carrier.errorCode() == Errors.NONE.code()
-                                    ? "the node's release has no search"
-                                    : Objects.requireNonNullElse(carrier.errorMessage(), SILENT);
-                            return PeerReply.EXTENSION
-                                    .responseIn(carrier)
-                                    .orElseGet(() -> new PeerReply.Failed(problem));
-                        },
-                        Thread::startVirtualThread)
-                .exceptionally(_ -> new PeerReply.Failed(SILENT))
-                .toCompletableFuture();
+    private static PeerReply failed(Throwable failure) {
+        String message = ErrorResponses.causeOf(failure).getMessage();
+        return new PeerReply.Failed(PeerCall.isSilence(failure) || message == null ? SILENT : message);
     }
 }

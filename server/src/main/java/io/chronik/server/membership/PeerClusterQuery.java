@@ -12,7 +12,9 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
-/// Asks the node at a configured address which cluster it belongs to.
+/// Asks the node at a configured address which cluster it belongs to. The tag asks for [ClusterDiscovery#response],
+/// with
+/// the [QuorumId] as the cluster id. An earlier release ignores it.
 public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.Query {
     private static final int TIMEOUT_MS = 1_000;
 

@@ -5,11 +5,12 @@ import io.chronik.base.Tags;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.peer.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
@@ -18,10 +19,11 @@ import org.apache.kafka.common.Uuid;
 /// Compares a leader's committed batches with those of its in-sync followers. That finds what no checksum can: a
 /// valid batch in the wrong place, such as one that a lost truncation has left behind. All methods block.
 public final class ReplicaComparison {
-    static final Extension<Request, Response> EXTENSION =
-            new Extension<>(Tags.PEER_COMPARISON, "scrubs", Request.class, Response.class);
+    static final PeerCall<Request, Response> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_COMPARISON, "scrubs", Request.class, Response.class),
+            PeerNetwork.Purpose.SCRUB,
+            10_000);
 
-    private static final int TIMEOUT_MS = 10_000;
     /// A follower that has compacted less can have far more bytes for the same offsets.
     private static final int MAX_BYTES = 2 * ScrubPass.STEP_BYTES;
 
@@ -47,9 +49,9 @@ public final class ReplicaComparison {
 
     private final int nodeId;
     private final PartitionRegistry registry;
-    private final ScrubPeers peers;
+    private final PeerNetwork peers;
 
-    ReplicaComparison(int nodeId, PartitionRegistry registry, ScrubPeers peers) {
+    ReplicaComparison(int nodeId, PartitionRegistry registry, PeerNetwork peers) {
         this.nodeId = nodeId;
         this.registry = registry;
         this.peers = peers;
@@ -107,10 +109,7 @@ public final class ReplicaComparison {
 
     private Response ask(int node, Request request) {
         if (node == nodeId) return respond(request);
-        return peers.ask(node, 0, EXTENSION, request, TIMEOUT_MS)
-                .exceptionally(_ -> Optional.empty())
-                .join()
-                .orElse(Response.ABSTAINS);
+        return CALL.trySend(peers, node, request).join().orElse(Response.ABSTAINS);
     }
 
     Response respond(Request request) {

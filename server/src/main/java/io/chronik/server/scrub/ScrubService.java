@@ -7,7 +7,9 @@ import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +26,13 @@ import org.apache.kafka.common.resource.ResourceType;
 /// and leaves out the topics that the caller may not describe. A change needs ALTER, and a skip also DELETE on the
 /// topic. Stateless.
 record ScrubService(ClusterContext cluster, LocalScrubs local) implements ExtensionService<ScrubRequest, ScrubStatus> {
+    static final PeerCall<ScrubRequest, ScrubStatus> STATUS =
+            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 3_000);
+
+    private static final PeerCall<ScrubRequest, ScrubStatus> SKIP =
+            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 120_000);
     private static final int STATUS_SLOT = 1;
     private static final int SKIP_SLOT = 2;
-    private static final int STATUS_MS = 3_000;
-    private static final int SKIP_MS = 120_000;
 
     @Override
     public Extension<ScrubRequest, ScrubStatus> extension() {
@@ -58,7 +63,8 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
     private ScrubStatus askAll(ScrubRequest request, ClientPermissions permissions, long skipped) {
         Map<Integer, CompletableFuture<Optional<ScrubStatus>>> responses = new TreeMap<>();
         for (int node : cluster.metadata().image().nodes().keySet())
-            responses.put(node, ask(node, request, STATUS_SLOT, STATUS_MS).exceptionally(_ -> Optional.empty()));
+            responses.put(
+                    node, ask(STATUS, node, STATUS_SLOT, request).handle((status, _) -> Optional.ofNullable(status)));
         List<ScrubStatus> all = new ArrayList<>();
         List<Integer> silent = new ArrayList<>();
         responses.forEach((node, response) -> response.join().ifPresentOrElse(all::add, () -> silent.add(node)));
@@ -73,10 +79,11 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
                 skipped);
     }
 
-    private CompletableFuture<Optional<ScrubStatus>> ask(int node, ScrubRequest request, int slot, int timeoutMs) {
+    private CompletableFuture<ScrubStatus> ask(
+            PeerCall<ScrubRequest, ScrubStatus> call, int node, int slot, ScrubRequest request) {
         return node == cluster.nodeId()
-                ? CompletableFuture.completedFuture(Optional.of(local.handle(request)))
-                : new ScrubPeers(cluster.peers()).ask(node, slot, extension(), request, timeoutMs);
+                ? CompletableFuture.completedFuture(local.handle(request))
+                : call.send(cluster.peers(), node, slot, request);
     }
 
     /// One replica after the other, so that the later ones copy what the first has put into the gap.
@@ -100,9 +107,12 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
         long skipped = 0;
         for (int node : replicas) {
             if (silent.contains(node)) continue;
-            ScrubStatus status = ask(node, skip, SKIP_SLOT, SKIP_MS)
-                    .join()
-                    .orElseThrow(() -> new TimeoutException("Node " + node + " did not finish the skip. Try again."));
+            ScrubStatus status = ask(SKIP, node, SKIP_SLOT, skip)
+                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                            PeerCall.isSilence(failure)
+                                    ? new TimeoutException("Node " + node + " did not finish the skip. Try again.")
+                                    : failure))
+                    .join();
             skipped = Math.max(skipped, status.skippedOffsets());
         }
         return skipped;

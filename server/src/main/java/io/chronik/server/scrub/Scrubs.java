@@ -1,6 +1,5 @@
 package io.chronik.server.scrub;
 
-import io.chronik.admin.scrub.ScrubRequest;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
 import io.chronik.log.disk.CheckpointFile;
@@ -25,18 +24,15 @@ public final class Scrubs {
         Lazy<LocalScrubs> local = new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, startNs), repairs));
         Lazy<EpochDisputes> disputes = new Lazy<>(() -> new EpochDisputes(cluster.replicas(), comparison(cluster)));
         Extensions.serve(cluster, Tags.SCRUB, () -> new ScrubService(cluster, local.get()));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.SCRUB,
-                        request -> Thread.startVirtualThread(
-                                () -> Extensions.respond(request, ScrubRequest.EXTENSION, local.get()::handle)));
+        Extensions.servePeers(
+                cluster.apis(), Tags.SCRUB, request -> ScrubService.STATUS.respond(request, local.get()::handle));
         cluster.apis()
                 .addInterBrokerExtension(
                         Tags.PEER_COMPARISON,
                         request -> node.lanes()
                                 .diskReaders()
-                                .execute(() -> Extensions.respond(
-                                        request, ReplicaComparison.EXTENSION, comparison(cluster)::respond)));
+                                .execute(request.guarded(
+                                        () -> ReplicaComparison.CALL.respond(request, comparison(cluster)::respond))));
         node.health().add(() -> local.get().findings());
         node.metrics()
                 .register(families -> ScrubMetrics.collect(families, local.get().scrubber(), repairs.status()));
@@ -67,6 +63,6 @@ public final class Scrubs {
     }
 
     private static ReplicaComparison comparison(ClusterContext cluster) {
-        return new ReplicaComparison(cluster.nodeId(), cluster.replicas(), new ScrubPeers(cluster.peers()));
+        return new ReplicaComparison(cluster.nodeId(), cluster.replicas(), cluster.peers());
     }
 }

@@ -29,11 +29,7 @@ public final class NodeTrash {
         NodeTrash trash = new NodeTrash(cluster, store, clock);
         Extensions.serve(cluster, Tags.TRASH, () -> new TrashService(cluster, trash.files.get(), clock));
         Extensions.decide(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.TRASH,
-                        request -> request.offLoop(
-                                request.guarded(() -> TrashCopies.respond(request, trash.files.get()))));
+        Extensions.servePeers(cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.files.get()));
         cluster.metadata().addListener(trash::onImage);
         cluster.replicas()
                 .addLeadershipListener(RestoredTransactions.of(

@@ -4,18 +4,16 @@ import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /// The requests about the backup that nodes send each other, on the internal listener.
 record BackupPeers(PeerNetwork network) {
-    static final Extension<Request, Response> EXTENSION =
-            new Extension<>(Tags.PEER_BACKUP, "backups", Request.class, Response.class);
-
-    private static final int TIMEOUT_MS = 10_000;
+    static final PeerCall<Request, Response> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_BACKUP, "backups", Request.class, Response.class),
+            PeerNetwork.Purpose.BACKUP,
+            10_000);
 
     sealed interface Request {}
 
@@ -37,31 +35,15 @@ record BackupPeers(PeerNetwork network) {
     record Status(BackupStatus status) implements Response {}
 
     CompletableFuture<NodeProgress> progress(int nodeId, boolean hurry) {
-        return send(nodeId, new GetProgress(hurry)).thenApply(response -> ((Progress) response).node());
+        return CALL.send(network, nodeId, new GetProgress(hurry)).thenApply(response -> ((Progress) response).node());
     }
 
     CompletableFuture<Response> checkObjects(int nodeId) {
-        return send(nodeId, new CheckObjects());
+        return CALL.send(network, nodeId, new CheckObjects());
     }
 
     CompletableFuture<BackupStatus> forward(int controllerId, BackupRequest request) {
-        return send(controllerId, new Forward(request)).thenApply(response -> ((Status) response).status());
-    }
-
-    private CompletableFuture<Response> send(int nodeId, Request request) {
-        return network.to(nodeId, PeerNetwork.Purpose.BACKUP)
-                .send(new DescribeClusterRequest.Builder(EXTENSION.request(request)), TIMEOUT_MS)
-                .toCompletableFuture()
-                .thenApplyAsync(
-                        response -> {
-                            response.release().run();
-                            var data = (DescribeClusterResponseData)
-                                    response.body().data();
-                            Errors error = Errors.forCode(data.errorCode());
-                            if (error != Errors.NONE) throw error.exception(data.errorMessage());
-                            return EXTENSION.responseIn(data).orElseThrow();
-                        },
-                        // Thousands of partitions take too long to decode on an event loop.
-                        Thread::startVirtualThread);
+        return CALL.send(network, controllerId, new Forward(request))
+                .thenApply(response -> ((Status) response).status());
     }
 }

@@ -34,10 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.NotControllerException;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.jspecify.annotations.Nullable;
 
 /// The backup on one node. It reports the node's progress to the controller, and runs the [BackupTask] on a virtual
@@ -110,21 +107,11 @@ public final class NodeBackup implements TierPart {
 
     /// Serves another node's request. Blocks.
     public void handle(ClientRequest request) {
-        var carrier = (DescribeClusterRequestData) request.body().data();
-        DescribeClusterResponseData response;
-        try {
-            response = BackupPeers.EXTENSION.response(
-                    switch (BackupPeers.EXTENSION.requestIn(carrier)) {
-                        case BackupPeers.GetProgress(boolean hurry) -> new BackupPeers.Progress(progress(hurry));
-                        case BackupPeers.CheckObjects() -> checkOwnObjects();
-                        case BackupPeers.Forward(BackupRequest forwarded) -> new BackupPeers.Status(decide(forwarded));
-                    });
-        } catch (ApiException e) {
-            response = new DescribeClusterResponseData()
-                    .setErrorCode(Errors.forException(e).code())
-                    .setErrorMessage(e.getMessage());
-        }
-        request.reply(new DescribeClusterResponse(response));
+        BackupPeers.CALL.respond(request, asked -> switch (asked) {
+            case BackupPeers.GetProgress(boolean hurry) -> new BackupPeers.Progress(progress(hurry));
+            case BackupPeers.CheckObjects() -> checkOwnObjects();
+            case BackupPeers.Forward(BackupRequest forwarded) -> new BackupPeers.Status(decide(forwarded));
+        });
     }
 
     /// Waits briefly until the backup has what was committed at `timeMs`, if it can. Blocks.

@@ -19,11 +19,8 @@ public final class HoldStatus {
         cluster.node().health().add(() -> report.findings(cluster.node().clock().retentionNowMs()));
         cluster.node().metrics().register(families -> collect(families, report));
         Extensions.serve(cluster, Tags.HOLDS, () -> new HoldsService(cluster));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_HOLDS,
-                        request -> Thread.startVirtualThread(
-                                request.guarded(() -> new HoldsService(cluster).respondToPeer(request))));
+        Extensions.servePeers(
+                cluster.apis(), Tags.PEER_HOLDS, request -> new HoldsService(cluster).respondToPeer(request));
     }
 
     private static void collect(MetricFamilies families, HoldReport report) {

@@ -11,16 +11,14 @@ import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.extension.ExtensionService;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
@@ -29,9 +27,10 @@ import org.apache.kafka.common.resource.ResourceType;
 /// Collects the holds on a topic from its leaders. It needs DESCRIBE on the topic, and names only the groups that
 /// the caller may describe. Stateless.
 record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsRequest, TopicHolds> {
-    private static final int TIMEOUT_MS = 3_000;
-    private static final Extension<HoldsRequest, TopicHolds> OF_NODE =
-            new Extension<>(Tags.PEER_HOLDS, "holds", HoldsRequest.class, TopicHolds.class);
+    private static final PeerCall<HoldsRequest, TopicHolds> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_HOLDS, "holds", HoldsRequest.class, TopicHolds.class),
+            PeerNetwork.Purpose.HOLDS,
+            3_000);
 
     @Override
     public Extension<HoldsRequest, TopicHolds> extension() {
@@ -53,7 +52,7 @@ record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsReq
                 .map(PartitionImage::leader)
                 .filter(leader -> leader != cluster.nodeId())
                 .distinct()
-                .map(leader -> ask(leader, request))
+                .map(leader -> CALL.trySend(cluster.peers(), leader, request))
                 .toList();
         TopicHolds own = new LedHolds(cluster.replicas()).of(topic);
         List<TopicHolds.HeldRecords> held = new ArrayList<>(own.holds());
@@ -68,7 +67,7 @@ record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsReq
     }
 
     void respondToPeer(ClientRequest request) {
-        Extensions.respond(request, OF_NODE, asked -> new LedHolds(cluster.replicas()).of(topicOf(asked)));
+        CALL.respond(request, asked -> new LedHolds(cluster.replicas()).of(topicOf(asked)));
     }
 
     private static boolean mayKnowHolder(TopicHolds.HeldRecords hold, ClientPermissions permissions) {
@@ -83,12 +82,6 @@ record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsReq
                 .image()
                 .topic(request.topic())
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
-    }
-
-    /// Empty if the node does not respond, or runs an earlier release.
-    private CompletableFuture<Optional<TopicHolds>> ask(int nodeId, HoldsRequest request) {
-        return Extensions.ask(cluster.peers().to(nodeId, PeerNetwork.Purpose.HOLDS), OF_NODE, request, TIMEOUT_MS)
-                .exceptionally(_ -> Optional.empty());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.config.TopicSettings;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerNetwork;
@@ -26,16 +27,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
-import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Reads the state of logs from this node's replicas, and asks other nodes for theirs.
 final class ClusterLeadership implements Leadership {
-    private static final int TIMEOUT_MS = 2_000;
-    private static final Extension<DescribeLogs, LeaderLogs> EXTENSION =
-            new Extension<>(Tags.PEER_LEADER_LOGS, "Parquet copies", DescribeLogs.class, LeaderLogs.class);
+    private static final PeerCall<DescribeLogs, LeaderLogs> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_LEADER_LOGS, "Parquet copies", DescribeLogs.class, LeaderLogs.class),
+            PeerNetwork.Purpose.PARQUET_COPIES,
+            2_000);
 
     private final ClusterContext cluster;
     private final BooleanSupplier isServing;
@@ -51,9 +49,7 @@ final class ClusterLeadership implements Leadership {
     }
 
     static void respond(ClusterContext cluster, ClientRequest request) {
-        DescribeLogs wanted =
-                EXTENSION.requestIn((DescribeClusterRequestData) request.body().data());
-        request.reply(new DescribeClusterResponse(EXTENSION.response(new LeaderLogs(local(cluster, wanted)))));
+        CALL.respond(request, wanted -> new LeaderLogs(local(cluster, wanted)));
     }
 
     @Override
@@ -87,22 +83,9 @@ final class ClusterLeadership implements Leadership {
 
     private CompletableFuture<List<LeaderLog>> ask(int nodeId, DescribeLogs request) {
         if (nodeId == cluster.nodeId()) return CompletableFuture.completedFuture(local(cluster, request));
-        return cluster.peers()
-                .to(nodeId, PeerNetwork.Purpose.PARQUET_COPIES)
-                .send(new DescribeClusterRequest.Builder(EXTENSION.request(request)), TIMEOUT_MS)
-                .thenApplyAsync(
-                        response -> {
-                            response.release().run();
-                            var carrier = (DescribeClusterResponseData)
-                                    response.body().data();
-                            return EXTENSION
-                                    .responseIn(carrier)
-                                    .map(LeaderLogs::logs)
-                                    .orElse(List.of());
-                        },
-                        Thread::startVirtualThread)
-                .exceptionally(_ -> List.of())
-                .toCompletableFuture();
+        return CALL.send(cluster.peers(), nodeId, request)
+                .thenApply(LeaderLogs::logs)
+                .exceptionally(_ -> List.of());
     }
 
     private static List<LeaderLog> local(ClusterContext cluster, DescribeLogs request) {

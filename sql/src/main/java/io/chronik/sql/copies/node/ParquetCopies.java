@@ -41,11 +41,10 @@ public final class ParquetCopies {
 
     public void install(ClusterContext cluster) {
         Extensions.serve(cluster, Tags.PARQUET_COPIES, () -> new CopiesService(cluster, copies::ifBuilt));
-        cluster.apis()
-                .stateless()
-                .addInterBrokerExtension(
-                        Tags.PEER_LEADER_LOGS,
-                        request -> request.offLoop(request.guarded(() -> ClusterLeadership.respond(cluster, request))));
+        Extensions.servePeers(
+                cluster.apis().stateless(),
+                Tags.PEER_LEADER_LOGS,
+                request -> ClusterLeadership.respond(cluster, request));
     }
 
     public void start(ServingContext context) {

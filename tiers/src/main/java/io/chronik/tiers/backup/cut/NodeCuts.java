@@ -3,7 +3,7 @@ package io.chronik.tiers.backup.cut;
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
 import io.chronik.server.coordinator.CommitPause;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerNetwork;
@@ -11,7 +11,6 @@ import io.chronik.tiers.copy.Copier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +21,10 @@ import org.apache.kafka.common.Uuid;
 
 /// Carries the requests of a cut between nodes, and serves them on this one. Thread-safe.
 public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNodes {
-    private static final Extension<CutNodes.Request, CutNodes.Response> EXTENSION =
-            new Extension<>(Tags.PEER_CUT, "consistent backups", CutNodes.Request.class, CutNodes.Response.class);
+    private static final PeerCall<CutNodes.Request, CutNodes.Response> CALL = new PeerCall<>(
+            new Extension<>(Tags.PEER_CUT, "consistent backups", CutNodes.Request.class, CutNodes.Response.class),
+            PeerNetwork.Purpose.BACKUP,
+            5_000);
 
     /// How long commits wait if the controller never resumes them.
     private static final long PAUSE_MS = 2_000;
@@ -31,13 +32,11 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
     /// A commit that takes longer is stalled, and the others do not wait for it.
     private static final long DRAIN_MS = 1_000;
 
-    private static final int TIMEOUT_MS = 5_000;
-
     @Override
     public Map<Integer, CutNodes.Response> send(Collection<Integer> nodeIds, CutNodes.Request request) {
         Map<Integer, CompletableFuture<CutNodes.Response>> sent = new TreeMap<>();
-        for (int nodeId : nodeIds) sent.put(nodeId, sendTo(nodeId, request));
-        awaitAll(sent.values(), TIMEOUT_MS);
+        for (int nodeId : nodeIds) sent.put(nodeId, CALL.send(cluster, nodeId, request, this::serve));
+        awaitAll(sent.values(), CALL.timeoutMs());
         Map<Integer, CutNodes.Response> responses = new TreeMap<>();
         sent.forEach((nodeId, response) -> {
             if (hasSucceeded(response)) responses.put(nodeId, response.resultNow());
@@ -45,16 +44,9 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
         return responses;
     }
 
-    private CompletableFuture<CutNodes.Response> sendTo(int nodeId, CutNodes.Request request) {
-        if (nodeId == cluster.nodeId())
-            return CompletableFuture.supplyAsync(() -> serve(request), Thread::startVirtualThread);
-        return Extensions.ask(cluster.peers().to(nodeId, PeerNetwork.Purpose.BACKUP), EXTENSION, request, TIMEOUT_MS)
-                .thenApply(Optional::orElseThrow);
-    }
-
     /// Serves the controller's request. Blocks.
     public void handle(ClientRequest request) {
-        Extensions.respond(request, EXTENSION, this::serve);
+        CALL.respond(request, this::serve);
     }
 
     private CutNodes.Response serve(CutNodes.Request request) {

@@ -1,0 +1,120 @@
+package io.chronik.server.extension;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.metadata.NodeImage;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.response.ErrorResponses;
+import io.chronik.server.peer.PeerConnection;
+import io.chronik.server.peer.PeerNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// A request from one node to another, which serves it with [Extensions#servePeers] and [#respond]. It travels on the
+/// internal listener, so the sender must have authorized the client that it acts for. Stateless.
+public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purpose, int timeoutMs) {
+
+    /// @param missingNodes those that are fenced, did not respond, or responded with an error
+    public record Responses<A>(SortedMap<Integer, A> byNode, List<Integer> missingNodes) {}
+
+    /// Fails with the node's error, or with one that [#isSilence] recognizes. The node may have executed a request
+    /// that fails.
+    public CompletableFuture<A> send(PeerNetwork peers, int nodeId, Q request) {
+        return send(peers.to(nodeId, purpose), nodeId, request);
+    }
+
+    /// The same on one of several connections, for requests that must not wait for each other.
+    public CompletableFuture<A> send(PeerNetwork peers, int nodeId, int slot, Q request) {
+        return send(peers.to(nodeId, purpose, slot), nodeId, request);
+    }
+
+    /// The same, but `local` serves a request to this node. It may block.
+    public CompletableFuture<A> send(ClusterContext cluster, int nodeId, Q request, Function<Q, A> local) {
+        return nodeId == cluster.nodeId()
+                ? CompletableFuture.supplyAsync(() -> local.apply(request), Thread::startVirtualThread)
+                : send(cluster.peers(), nodeId, request);
+    }
+
+    /// Empty instead of any failure.
+    public CompletableFuture<Optional<A>> trySend(PeerNetwork peers, int nodeId, Q request) {
+        return send(peers, nodeId, request).handle((response, _) -> Optional.ofNullable(response));
+    }
+
+    /// Asks all nodes at once. Blocks, and throws what `local` throws.
+    public Responses<A> sendToAll(ClusterContext cluster, Q request, Function<Q, A> local) {
+        Map<Integer, CompletableFuture<Optional<A>>> sent = new TreeMap<>();
+        for (NodeImage node : cluster.metadata().image().nodes().values()) {
+            if (node.id() == cluster.nodeId()) continue;
+            sent.put(
+                    node.id(),
+                    node.fenced()
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : trySend(cluster.peers(), node.id(), request));
+        }
+        Responses<A> all = new Responses<>(new TreeMap<>(), new ArrayList<>());
+        all.byNode.put(cluster.nodeId(), local.apply(request));
+        sent.forEach((nodeId, response) -> response.join()
+                .ifPresentOrElse(one -> all.byNode.put(nodeId, one), () -> all.missingNodes.add(nodeId)));
+        return all;
+    }
+
+    /// Whether the node is down, too slow, still starting, or of a release without this request.
+    public static boolean isSilence(Throwable failure) {
+        Throwable cause = ErrorResponses.causeOf(failure);
+        return cause instanceof DisconnectException
+                || cause instanceof TimeoutException
+                || cause instanceof NetworkException;
+    }
+
+    /// Responds with the result of `handler`, or with its `ApiException`.
+    public void respond(ClientRequest request, Function<Q, A> handler) {
+        DescribeClusterResponseData response;
+        try {
+            var carrier = (DescribeClusterRequestData) request.body().data();
+            response = extension.response(handler.apply(ExtensionErrors.requestIn(extension, carrier)));
+        } catch (RuntimeException failure) {
+            if (!(ErrorResponses.causeOf(failure) instanceof ApiException rejection)) throw failure;
+            response = ExtensionErrors.responseOf(rejection);
+        }
+        request.reply(new DescribeClusterResponse(response));
+    }
+
+    /// A response can be large, so it is not decoded on the event loop that receives it.
+    private CompletableFuture<A> send(PeerConnection peer, int nodeId, Q request) {
+        return peer.send(new DescribeClusterRequest.Builder(extension.request(request)), timeoutMs)
+                .thenApplyAsync(
+                        response -> {
+                            response.release().run();
+                            return decode(
+                                    (DescribeClusterResponseData)
+                                            response.body().data(),
+                                    nodeId);
+                        },
+                        Thread::startVirtualThread)
+                .toCompletableFuture();
+    }
+
+    private A decode(DescribeClusterResponseData carrier, int nodeId) {
+        if (carrier.errorCode() != Errors.NONE.code())
+            throw Errors.forCode(carrier.errorCode()).exception(carrier.errorMessage());
+        return extension
+                .responseIn(carrier)
+                .orElseThrow(() -> new NetworkException(
+                        "Node " + nodeId + " is starting, or runs a release without " + extension.feature() + "."));
+    }
+}
