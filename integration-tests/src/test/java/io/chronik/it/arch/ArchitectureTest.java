@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// The rules of ARCHITECTURE.md that the modules' poms cannot enforce.
 class ArchitectureTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("io/chronik/it/") && !location.contains("-tests.jar"))
             .importPackages("io.chronik");
