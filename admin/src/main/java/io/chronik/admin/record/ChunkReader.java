@@ -1,24 +1,23 @@
 package io.chronik.admin.record;
 
 import io.chronik.admin.Failure;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /// Iterates over the records of one fetched chunk in offset order, skipping transaction markers and aborted
 /// records.
 final class ChunkReader {
-    /// A small batch may decompress to more than a node's memory, so larger ones are skipped.
-    static final int MAX_UNPACKED_BYTES = 32 << 20;
-
     /// After this many decompressed bytes, the rest of the chunk is left for the next read.
     private static final int ENOUGH_BYTES = 4 << 20;
+
+    /// In the place of the offset at which a read stops.
+    private static final long GOES_ON = -1;
+
+    private record Wanted(long from, long end, long enoughBytes, Predicate<RecordView> visitor) {}
 
     private final PartitionSource.Chunk chunk;
     private final ScanStats stats;
@@ -33,7 +32,7 @@ final class ChunkReader {
         committed = new CommittedBatches(chunk.aborted());
     }
 
-    /// The size of the chunk plus that of the most recently decompressed batch.
+    /// The size of the chunk plus that of the most recently decompressed piece.
     long heldBytes() {
         return (long) chunk.batches().sizeInBytes() + unpackedBytes;
     }
@@ -43,50 +42,60 @@ final class ChunkReader {
     long show(long from, long end, Predicate<RecordView> visitor) {
         long next = end;
         int position = chunk.batches().buffer().position();
-        long enough = stats.bytes + ENOUGH_BYTES;
         long first = Math.max(from, chunk.startOffset());
+        Wanted wanted = new Wanted(first, end, stats.bytes + ENOUGH_BYTES, visitor);
         for (MutableRecordBatch any : chunk.batches().batches()) {
             if (!(any instanceof DefaultRecordBatch batch))
                 throw new Failure("message formats older than Kafka 0.11 are not supported");
             if (batch.baseOffset() >= end) return end;
-            if (stats.bytes >= enough) break;
-            ByteBuffer records = committed.hasRecords(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
+            if (stats.bytes >= wanted.enoughBytes) break;
+            ByteBuffer stored = chunk.batches().buffer().slice(position, batch.sizeInBytes());
             position += batch.sizeInBytes();
-            stats.bytes += Math.max(batch.sizeInBytes(), records.remaining());
-            while (records.hasRemaining()) {
-                RecordView record = RecordView.next(records, batch);
-                if (record.offset() >= end) return end;
-                if (record.offset() < first) continue;
-                stats.records++;
-                if (!visitor.test(record)) return record.offset() + 1;
+            stats.bytes += batch.sizeInBytes();
+            long stop = GOES_ON;
+            if (committed.hasRecords(batch)) {
+                stop = batch.isCompressed()
+                        ? showCompressed(batch, wanted)
+                        : show(stored.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD), batch, 0, wanted);
             }
+            if (stop != GOES_ON) return stop;
             next = Math.min(end, batch.nextOffset());
         }
         return next;
     }
 
-    private ByteBuffer unpacked(DefaultRecordBatch batch, int position) {
-        if (!batch.isCompressed())
-            return chunk.batches()
-                    .buffer()
-                    .slice(position, batch.sizeInBytes())
-                    .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
-        try (InputStream in = batch.recordInputStream(BufferSupplier.NO_CACHING)) {
-            byte[] bytes = read(in);
-            unpackedBytes = bytes.length;
-            if (bytes.length < MAX_UNPACKED_BYTES) return ByteBuffer.wrap(bytes);
-            stats.bytes += bytes.length;
+    private long showCompressed(DefaultRecordBatch batch, Wanted wanted) {
+        LongConsumer onTooLarge = offset -> {
+            if (offset < wanted.from || offset >= wanted.end) return;
+            stats.bytes += BatchPieces.MAX_RECORD_BYTES;
             stats.tooLarge++;
-            return ByteBuffer.allocate(0);
+        };
+        try (var pieces = new BatchPieces(batch, BatchPieces.MAX_RECORD_BYTES, onTooLarge)) {
+            for (int countedBytes = batch.sizeInBytes(); ; countedBytes = 0) {
+                ByteBuffer records = pieces.next(sizeBytes -> LargeDataException.check(sizeBytes, budget));
+                if (!records.hasRemaining()) return GOES_ON;
+                unpackedBytes = records.capacity();
+                long stop = show(records, batch, Math.max(0, records.remaining() - countedBytes), wanted);
+                if (stop != GOES_ON) return stop;
+            }
         } catch (IOException e) {
             throw new Failure("cannot decompress the batch at offset " + batch.baseOffset(), e);
         }
     }
 
-    private byte[] read(InputStream in) throws IOException {
-        byte[] start = in.readNBytes(Search.SMALL_BYTES + 1);
-        if (start.length <= Search.SMALL_BYTES) return start;
-        LargeDataException.check(start.length, budget);
-        return new SequenceInputStream(new ByteArrayInputStream(start), in).readNBytes(MAX_UNPACKED_BYTES);
+    /// `addedBytes` count only if a record is in the range, or a read that continues in a large batch would never
+    /// get past what it has shown before.
+    private long show(ByteBuffer records, DefaultRecordBatch batch, int addedBytes, Wanted wanted) {
+        long next = GOES_ON;
+        while (records.hasRemaining()) {
+            RecordView record = RecordView.next(records, batch);
+            if (record.offset() >= wanted.end) return wanted.end;
+            if (record.offset() < wanted.from) continue;
+            if (next == GOES_ON) stats.bytes += addedBytes;
+            next = record.offset() + 1;
+            stats.records++;
+            if (!wanted.visitor.test(record)) return next;
+        }
+        return stats.bytes >= wanted.enoughBytes ? next : GOES_ON;
     }
 }

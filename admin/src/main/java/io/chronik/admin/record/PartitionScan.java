@@ -78,11 +78,13 @@ final class PartitionScan {
     void step() {
         long recordsBefore = stats.records;
         long bytesBefore = stats.bytes;
+        int tooLargeBefore = stats.tooLarge;
         try {
             tryStep();
         } catch (LargeDataException e) {
             stats.records = recordsBefore;
             stats.bytes = bytesBefore;
+            stats.tooLarge = tooLargeBefore;
             matches.clear();
             budget.awaitLargeData(stats.matchBytes);
             tryStep();
@@ -92,7 +94,10 @@ final class PartitionScan {
 
     private void tryStep() {
         if (!query.backwards()) stepForward();
-        else while (!stepBack()) stepOffsets = Math.max(1, stepOffsets / 8);
+        else {
+            for (int tooLarge = stats.tooLarge; !stepBack(); stats.tooLarge = tooLarge)
+                stepOffsets = Math.max(1, stepOffsets / 8);
+        }
     }
 
     private void stepForward() {

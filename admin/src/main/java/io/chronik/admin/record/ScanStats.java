@@ -10,6 +10,6 @@ final class ScanStats {
     /// An estimate of the heap that the matches occupy.
     long matchBytes;
 
-    /// The number of batches skipped for exceeding [ChunkReader#MAX_UNPACKED_BYTES].
+    /// The number of records skipped for exceeding [BatchPieces#MAX_RECORD_BYTES].
     int tooLarge;
 }

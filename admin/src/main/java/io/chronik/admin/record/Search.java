@@ -53,7 +53,7 @@ public final class Search {
     }
 
     /// @param positions by partition, the `from` of the next page, or its `end` for a backward search
-    /// @param tooLarge the number of batches skipped because they decompress to too many bytes
+    /// @param tooLarge the number of records skipped because they decompress to too many bytes
     public record Page(
             List<FoundRecord> records,
             Map<Integer, Long> positions,
@@ -112,7 +112,7 @@ public final class Search {
                 new Query(Filter.ALL, false, 1, shownBytes, decoding),
                 budget);
         if (page.tooLarge > 0)
-            throw new Failure("the batch at offset " + offset
+            throw new Failure("the record at offset " + offset
                     + " decompresses to more than 32 MiB; read it with `chronik consume`");
         return page.records.stream().findFirst();
     }

@@ -3,30 +3,29 @@ package io.chronik.admin.scan;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.record.BatchPieces;
 import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Iterates over the committed records of one fetch response, without copying them or allocating for each. The
 /// accessors describe the record at which [#next] last stopped. Not thread-safe.
 public final class RecordCursor {
-    /// A small batch can decompress to more than the heap.
-    private static final int MAX_UNPACKED_BYTES = 128 << 20;
+    /// A query has a process of its own, and cannot leave a record out.
+    private static final int MAX_RECORD_BYTES = 4 * BatchPieces.MAX_RECORD_BYTES;
 
     private final String topic;
     private final OffsetRange range;
@@ -36,8 +35,8 @@ public final class RecordCursor {
     private final long nextOffset;
     private final long fetchedOffsets;
     private int batchPosition;
-    private int maxUnpackedBytes = MAX_UNPACKED_BYTES;
-    private @Nullable Consumer<OffsetRange> onSkipped;
+    private @Nullable LongConsumer onSkipped;
+    private @Nullable BatchPieces pieces;
 
     private ByteBuffer records = ByteBuffer.allocate(0);
     private long baseOffset;
@@ -70,9 +69,8 @@ public final class RecordCursor {
         fetchedOffsets = Math.max(0, end - first);
     }
 
-    /// Makes [#next] pass over batches that decompress to more than `maxBytes`, and report their offsets.
-    public void skipBatchesOver(int maxBytes, Consumer<OffsetRange> listener) {
-        maxUnpackedBytes = maxBytes;
+    /// Makes [#next] pass over records that exceed [BatchPieces#MAX_RECORD_BYTES], and report their offsets.
+    public void skipLargeRecords(LongConsumer listener) {
         onSkipped = listener;
     }
 
@@ -117,11 +115,11 @@ public final class RecordCursor {
 
     /// Moves to the next record in the range, and returns false if there is none.
     ///
-    /// @throws Failure if a batch is corrupt or too large
+    /// @throws Failure if a batch is corrupt, or a record too large
     public boolean next() {
         do {
             while (!records.hasRemaining()) {
-                if (!nextBatch()) return false;
+                if (!nextPiece() && !nextBatch()) return false;
             }
             readRecord();
         } while (offset < range.start());
@@ -224,26 +222,33 @@ public final class RecordCursor {
         if (committed.hasRecords(batch)) {
             hasAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
             baseTimestampMs = hasAppendTime ? batch.maxTimestamp() : batch.baseTimestamp();
-            records = batch.isCompressed()
-                    ? decompress(batch)
-                    : fetched.slice(batchPosition, batch.sizeInBytes())
-                            .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+            int maxBytes = onSkipped == null ? MAX_RECORD_BYTES : BatchPieces.MAX_RECORD_BYTES;
+            if (batch.isCompressed()) pieces = new BatchPieces(batch, maxBytes, this::onTooLarge);
+            else
+                records = fetched.slice(batchPosition, batch.sizeInBytes())
+                        .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
         }
         batchPosition += batch.sizeInBytes();
         return true;
     }
 
-    private ByteBuffer decompress(DefaultRecordBatch batch) {
-        try (InputStream in = batch.recordInputStream(BufferSupplier.NO_CACHING)) {
-            byte[] bytes = in.readNBytes(maxUnpackedBytes);
-            if (in.read() < 0) return ByteBuffer.wrap(bytes);
-            if (onSkipped == null)
-                throw unreadable("it decompresses to more than " + (MAX_UNPACKED_BYTES >> 20) + " MiB", null);
-            onSkipped.accept(range.from(batch.baseOffset()).before(batch.nextOffset()));
-            return ByteBuffer.allocate(0);
+    private boolean nextPiece() {
+        if (pieces == null) return false;
+        try {
+            records = pieces.next(_ -> {});
         } catch (IOException e) {
             throw unreadable("it cannot be decompressed", e);
         }
+        return records.hasRemaining();
+    }
+
+    private void onTooLarge(long largeOffset) {
+        if (largeOffset < range.start() || largeOffset >= range.end()) return;
+        if (onSkipped == null)
+            throw unreadable(
+                    "its record " + largeOffset + " decompresses to more than " + (MAX_RECORD_BYTES >> 20) + " MiB",
+                    null);
+        onSkipped.accept(largeOffset);
     }
 
     private Failure unreadable(String reason, @Nullable Throwable cause) {

@@ -120,7 +120,7 @@ class SearchTest {
                     }
                 });
 
-        assertThat(held).hasSize(100).allMatch(bytes -> bytes > 2_000_000);
+        assertThat(held).hasSize(100).allMatch(bytes -> bytes > 900_000);
     }
 
     @ParameterizedTest
@@ -205,9 +205,9 @@ class SearchTest {
     }
 
     @Test
-    void aBatchThatDecompressesToTooMuchIsCountedAndSkipped() {
+    void aRecordThatDecompressesToTooMuchIsCountedAndSkipped() {
         MemoryLog log = new MemoryLog(0)
-                .add(Compression.gzip().build(), new SimpleRecord(new byte[ChunkReader.MAX_UNPACKED_BYTES]))
+                .add(Compression.gzip().build(), new SimpleRecord(new byte[BatchPieces.MAX_RECORD_BYTES]))
                 .add(Compression.NONE, record(1, "small"));
 
         Search.Page page = log.search("", false, 10);
@@ -215,6 +215,27 @@ class SearchTest {
         assertThat(page.tooLarge()).isOne();
         assertThat(page.records()).extracting(FoundRecord::offset).containsExactly(1L);
         assertThatThrownBy(() -> Search.first(log, 0, 0, (_, _) -> false)).hasMessageContaining("more than 32 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchOfAnySizeIsSearchedAroundARecordThatIsTooLarge(boolean backwards) {
+        // Given
+        SimpleRecord[] records = new SimpleRecord[400];
+        byte[] filler = new byte[100_000];
+        Arrays.setAll(records, i -> new SimpleRecord(i % 133 == 0 ? "wanted".getBytes(UTF_8) : filler));
+        records[200] = new SimpleRecord(new byte[BatchPieces.MAX_RECORD_BYTES]);
+        MemoryLog log = new MemoryLog(0).add(Compression.zstd().build(), records);
+
+        // When
+        Search.Page page = log.search("wanted", backwards, 10);
+
+        // Then
+        assertThat(page.records()).extracting(FoundRecord::offset).containsExactlyInAnyOrder(0L, 133L, 266L, 399L);
+        assertThat(page.tooLarge()).isOne();
+        assertThat(Search.first(log, 201, 0, (_, _) -> true))
+                .map(FoundRecord::offset)
+                .contains(201L);
     }
 
     @Test

@@ -206,7 +206,7 @@ export const Messages = view(({ name, query, session, topic }) => {
     exporting.problem,
     search.offline.length > 0 && Notice("warn", `Skipped partitions that have no leader: ${search.offline.join(", ")}`),
     search.tooLarge > 0 &&
-      Notice("warn", "Skipped batches that decompress to more than 32 MiB; use chronik consume to read them"),
+      Notice("warn", "Skipped records that decompress to more than 32 MiB; use chronik consume to read them"),
     Table(
       "Records",
       records,

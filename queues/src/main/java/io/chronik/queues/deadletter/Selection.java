@@ -1,5 +1,6 @@
 package io.chronik.queues.deadletter;
 
+import io.chronik.admin.record.BatchPieces;
 import io.chronik.admin.redrive.BatchRecords;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
         for (RecordBatch batch : batches.batches()) if (!picker.pickFrom(batch)) break;
         long firstOffset = offsets.getFirst();
         if (picker.tooLargeOffset == firstOffset) {
-            throw new RecordTooLargeException("it decompresses to more than " + BatchRecords.MAX_RECORD_BYTES
+            throw new RecordTooLargeException("it decompresses to more than " + BatchPieces.MAX_RECORD_BYTES
                     + " bytes. Delete it with kafka-delete-records");
         }
         long endOffset = Math.min(picker.endOffset, picker.tooLargeOffset);

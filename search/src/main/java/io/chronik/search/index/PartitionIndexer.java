@@ -29,9 +29,6 @@ final class PartitionIndexer {
     /// Embeddings can make one read last minutes, during which other partitions would wait.
     private static final long TURN_MS = 500;
 
-    /// After decompression. A larger batch could exhaust the heap, at every attempt and for all indexes.
-    private static final int MAX_BATCH_BYTES = 32 << 20;
-
     private static final int RECORDS_PER_YIELD = 128;
 
     private final int partition;
@@ -136,14 +133,14 @@ final class PartitionIndexer {
             sweepNext = start;
         }
         long first = next;
-        List<OffsetRange> oversized = new ArrayList<>();
-        cursor.skipBatchesOver(MAX_BATCH_BYTES, oversized::add);
+        List<Long> oversized = new ArrayList<>();
+        cursor.skipLargeRecords(oversized::add);
         try {
             index(cursor, context);
         } finally {
             if (next > first) leaderEpoch = cursor.leaderEpochAt(next - 1);
-            for (OffsetRange batch : oversized) {
-                if (batch.end() <= next) defects = defects.plus(new Defects(batch.end() - batch.start(), 0, 0));
+            for (long offset : oversized) {
+                if (offset < next) defects = defects.plus(new Defects(1, 0, 0));
             }
         }
         return cursor.sizeBytes();
@@ -232,7 +229,7 @@ final class PartitionIndexer {
             return 0;
         }
         RecordCursor cursor = context.source().read(topic, rest, context.readBytes());
-        cursor.skipBatchesOver(MAX_BATCH_BYTES, _ -> {});
+        cursor.skipLargeRecords(_ -> {});
         LongStream.Builder present = LongStream.builder();
         while (cursor.next()) present.add(cursor.offset());
         sweepNext = cursor.nextOffset();

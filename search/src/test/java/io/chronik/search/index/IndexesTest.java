@@ -185,12 +185,12 @@ class IndexesTest {
         var large = new SimpleRecord("x".repeat(17 << 20).getBytes(StandardCharsets.UTF_8));
 
         topics.append("t", 0, Compression.lz4().build(), large, large);
-        topics.append("t", 0, Compression.lz4().build(), large);
+        topics.append("t", 0, Compression.lz4().build(), new SimpleRecord(new byte[33 << 20]), large);
         append("t", 1);
 
-        awaitReady("t", 2);
-        assertThat(contents("t")).containsExactly("0:2=-1", "0:3=0");
-        assertThat(status("t").undecodableRecords()).isEqualTo(3);
+        awaitReady("t", 4);
+        assertThat(contents("t")).containsExactly("0:0=-1", "0:1=-1", "0:3=-1", "0:4=0");
+        assertThat(status("t").undecodableRecords()).isEqualTo(4);
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.chronik.admin.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.redrive.BatchRecords;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class BatchPiecesTest {
+
+    static IntStream seeds() {
+        return IntStream.range(0, 20 * Integer.getInteger("test.scale", 1));
+    }
+
+    /// The sizes let records and their lengths end around the ends of pieces.
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyReaderSeesTheRecordsThatWereWritten(int seed) {
+        // Given
+        Random random = new Random(seed);
+        SimpleRecord[] written = new SimpleRecord[1 + random.nextInt(8)];
+        Arrays.setAll(written, i -> {
+            byte[] value = new byte[Math.max(0, random.nextInt(3) * BatchPieces.PIECE_BYTES - random.nextInt(-8, 32))];
+            Arrays.fill(value, (byte) i);
+            return new SimpleRecord(value);
+        });
+        MemoryRecords batch = MemoryRecords.withRecords(
+                Compression.of(CompressionType.forId(seed % 5)).build(), written);
+        List<ByteBuffer> expected =
+                Arrays.stream(written).map(SimpleRecord::value).toList();
+
+        // When
+        List<ByteBuffer> visited = new ArrayList<>();
+        BatchRecords.forEach(batch.firstBatch(), record -> visited.add(record.value()), _ -> {});
+        List<ByteBuffer> iterated = new ArrayList<>();
+        for (RecordCursor cursor = cursor(batch, 0, written.length); cursor.next(); ) iterated.add(cursor.value());
+
+        // Then
+        assertThat(visited).isEqualTo(expected);
+        assertThat(iterated).isEqualTo(expected);
+    }
+
+    @Test
+    void aQueryReadsABatchOfAnySizeAndFailsOnlyAtARecordThatIsTooLarge() {
+        // Given
+        byte[] value = new byte[BatchPieces.MAX_RECORD_BYTES];
+        SimpleRecord[] written = new SimpleRecord[7];
+        Arrays.setAll(written, i -> new SimpleRecord(i == 5 ? new byte[4 * value.length] : value));
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.lz4().build(), written);
+
+        // Then
+        assertThat(offsets(cursor(batch, 0, 5))).containsExactly(0L, 1L, 2L, 3L, 4L);
+        assertThat(offsets(cursor(batch, 6, 7))).containsExactly(6L);
+        assertThatThrownBy(() -> offsets(cursor(batch, 4, 7))).hasMessageContainingAll("record 5", "128 MiB");
+    }
+
+    private static RecordCursor cursor(MemoryRecords batch, long start, long end) {
+        return new RecordCursor("t", new OffsetRange(0, start, end), new PartitionSource.Chunk(batch, List.of(), 0));
+    }
+
+    private static List<Long> offsets(RecordCursor cursor) {
+        List<Long> offsets = new ArrayList<>();
+        while (cursor.next()) offsets.add(cursor.offset());
+        return offsets;
+    }
+}
