@@ -1,5 +1,6 @@
 package io.chronik.admin;
 
+import io.chronik.base.TimeUnits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,14 +19,7 @@ public final class DurationText {
             return Optional.empty();
         }
         long amount = Long.parseLong(span.group(1));
-        return Optional.of(
-                switch (span.group(2)) {
-                    case "ms" -> Duration.ofMillis(amount);
-                    case "s" -> Duration.ofSeconds(amount);
-                    case "m" -> Duration.ofMinutes(amount);
-                    case "h" -> Duration.ofHours(amount);
-                    default -> Duration.ofDays(amount);
-                });
+        return TimeUnits.lengthMs(span.group(2)).map(unitMs -> Duration.ofMillis(amount * unitMs));
     }
 
     /// Formats the two largest units, as in `2m13s` and `3h0m`.

@@ -1,6 +1,7 @@
 package io.chronik.admin.scan;
 
 import io.chronik.admin.Failure;
+import io.chronik.base.Backoff;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.errors.RetriableException;
 
 /// Repeats a request that fails for a passing reason.
 record Retries(Duration patience) {
-    private static final long MAX_BACKOFF_MS = 200;
+    private static final Backoff BACKOFF = new Backoff(10, 200);
 
     /// A quota delays the request. That does not count against the patience.
     static final class Throttled extends RuntimeException {
@@ -26,7 +27,7 @@ record Retries(Duration patience) {
     /// @param subject what is being read, for the message of the failure
     <T> T run(String subject, Supplier<T> attempt) {
         long deadlineNs = System.nanoTime() + patience.toNanos();
-        for (long backoffMs = 10; ; backoffMs = Math.min(MAX_BACKOFF_MS, backoffMs * 2)) {
+        for (long backoffMs = BACKOFF.firstMs(); ; backoffMs = BACKOFF.after(backoffMs)) {
             if (Thread.currentThread().isInterrupted())
                 throw new Failure("The read of " + subject + " was interrupted.");
             try {

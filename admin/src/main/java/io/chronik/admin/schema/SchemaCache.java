@@ -1,9 +1,11 @@
 package io.chronik.admin.schema;
 
+import io.chronik.base.BoundedCache;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers parsed schemas and failed lookups, bounded in number and size. Thread-safe. What a lookup returns depends
@@ -42,10 +44,9 @@ public final class SchemaCache {
 
     private record Misses(int count, long expiresMs) {}
 
-    private final LinkedHashMap<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
     private final LinkedHashMap<String, Misses> missesBySubject = new LinkedHashMap<>();
     private @Nullable Entry outage;
-    private long chars;
 
     /// Returns null if the registry has to be asked.
     synchronized @Nullable Lookup get(Key key, long nowMs) {
@@ -61,17 +62,14 @@ public final class SchemaCache {
 
     synchronized void put(Key key, Lookup lookup, long nowMs) {
         Entry entry = new Entry(lookup, nowMs + (lookup instanceof Lookup.Found ? SCHEMA_TTL_MS : MISS_TTL_MS));
-        Entry replaced = entries.put(key, entry);
-        chars += entry.chars() - (replaced == null ? 0 : replaced.chars());
-        while (entries.size() > MAX_ENTRIES || (chars > MAX_CHARS && entries.size() > 1))
-            chars -= entries.pollFirstEntry().getValue().chars();
+        entries.put(key, entry, Math.max(entry.chars(), MAX_CHARS / MAX_ENTRIES));
         if (lookup instanceof Lookup.Miss) countMiss(key.subject, nowMs);
     }
 
     /// Records that the registry did not respond, and returns what to use for `key` meanwhile.
     synchronized Lookup onOutage(Key key, String reason, long nowMs) {
         outage = new Entry(new Lookup.Miss(reason, false), nowMs + OUTAGE_TTL_MS);
-        return entries.getOrDefault(key, outage).lookup;
+        return Objects.requireNonNullElse(entries.get(key), outage).lookup;
     }
 
     synchronized boolean hasOutage(long nowMs) {

@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Tags;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -22,12 +23,11 @@ import org.apache.kafka.coordinator.group.streams.StreamsTopology;
 ///     tag 30070: version int16 | TopologyDescription of StreamsGroupDescribeResponse at that version
 final class StoredTopology {
     private static final short VERSION = 1;
-    private static final long FIRST_WAIT_MS = 30_000;
-    private static final long MAX_WAIT_MS = 3_600_000;
+    private static final Backoff BACKOFF = new Backoff(30_000, 3_600_000);
 
     private final StreamsGroupTopologyValue value;
     private long nextRequestMs = Long.MIN_VALUE;
-    private long waitMs = FIRST_WAIT_MS;
+    private long waitMs = BACKOFF.firstMs();
 
     StoredTopology(StreamsGroupTopologyValue value) {
         this.value = value;
@@ -69,7 +69,7 @@ final class StoredTopology {
     synchronized boolean requestsDescription(long nowMs) {
         if (descriptionBytes() > 0 || nowMs < nextRequestMs) return false;
         nextRequestMs = nowMs + waitMs;
-        waitMs = Math.min(2 * waitMs, MAX_WAIT_MS);
+        waitMs = BACKOFF.after(waitMs);
         return true;
     }
 

@@ -50,7 +50,7 @@ final class BrokerFetcher {
     private final Set<MirrorTask> tasks = new LinkedHashSet<>();
 
     private final Map<TopicPartition, Offsets> lastOffsets = new HashMap<>();
-    private final Backoff backoff = new Backoff();
+    private int failureCount;
     private long notBeforeMs = Long.MIN_VALUE;
 
     BrokerFetcher(
@@ -131,7 +131,7 @@ final class BrokerFetcher {
             case SourceResponse.Received(var body, short version, Runnable release) -> {
                 FetchResponse fetched = (FetchResponse) body;
                 if (session.handleResponse(fetched, version)) {
-                    backoff.reset();
+                    failureCount = 0;
                     deliver(requested, sentMs, fetched, version, release);
                 } else {
                     release.run();
@@ -143,7 +143,7 @@ final class BrokerFetcher {
 
     /// The source has evicted the session, or has throttled a request that would have begun one.
     private void onSessionReset(List<Requested> requested, Errors error) {
-        notBeforeMs = FetcherEvents.nowMs() + backoff.nextDelayMs();
+        notBeforeMs = FetcherEvents.nowMs() + FetcherEvents.BACKOFF.afterFailures(failureCount++);
         switch (error) {
             case NONE, FETCH_SESSION_ID_NOT_FOUND, INVALID_FETCH_SESSION_EPOCH -> {}
             default -> retryAll(requested, "the source broker " + broker + " rejected a fetch with " + error.name());

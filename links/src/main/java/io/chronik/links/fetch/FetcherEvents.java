@@ -1,5 +1,6 @@
 package io.chronik.links.fetch;
 
+import io.chronik.base.Backoff;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -7,6 +8,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// The events and timers of a link's thread. The queues are bounded by their sources: a few entries per partition.
 final class FetcherEvents {
+
+    static final Backoff BACKOFF = new Backoff(50, 2_000);
     private static final long MAX_WAIT_MS = 1_000;
 
     private record Timer(long dueMs, Runnable event) {}

@@ -1,6 +1,6 @@
 package io.chronik.links.fetch;
 
-import io.chronik.server.replica.ByteRateLimiter;
+import io.chronik.base.ByteRateLimiter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;

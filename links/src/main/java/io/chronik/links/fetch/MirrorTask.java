@@ -38,7 +38,7 @@ final class MirrorTask {
     private final FetcherEvents events;
     private final Listener listener;
     private final TaskStatus status;
-    private final Backoff backoff = new Backoff();
+    private int failureCount;
     private PartitionMirror mirror;
     private @Nullable SourceLeader leader;
     private boolean active;
@@ -147,7 +147,7 @@ final class MirrorTask {
     void onLeader(@Nullable SourceLeader changed) {
         leader = changed;
         lastIdle = null;
-        backoff.reset();
+        failureCount = 0;
         if (isRunning()) tell(PartitionMirror::onInterrupted);
     }
 
@@ -160,7 +160,7 @@ final class MirrorTask {
 
     /// `fetched` stays valid while `lease` is held.
     void onFetched(SourceFetch fetched, long sentMs, FetchBudget.Lease lease) {
-        backoff.reset();
+        failureCount = 0;
         status.onSourceEnd(fetched.highWatermark(), sentMs);
         if (isUnchanged(fetched, sentMs)) return;
         lease.retain();
@@ -206,7 +206,7 @@ final class MirrorTask {
     /// A request has failed.
     void retry(String cause) {
         status.onProblem(cause);
-        later(backoff.nextDelayMs(), PartitionMirror::onInterrupted);
+        later(FetcherEvents.BACKOFF.afterFailures(failureCount++), PartitionMirror::onInterrupted);
     }
 
     // ---- Steps ----

@@ -33,7 +33,7 @@ final class SourceLeaders {
     private final String clusterId;
     private final Listener listener;
     private final SequencedSet<HostPort> candidates;
-    private final Backoff backoff = new Backoff();
+    private int failureCount;
     private boolean requesting;
     private boolean wanted = true;
     private long notBeforeMs = Long.MIN_VALUE;
@@ -99,7 +99,7 @@ final class SourceLeaders {
         candidates.addAll(metadata.brokers());
         candidates.addAll(bootstrap);
         failuresInARow = 0;
-        backoff.reset();
+        failureCount = 0;
         long nowMs = FetcherEvents.nowMs();
         notBeforeMs = nowMs + MIN_PAUSE_MS;
         periodicMs = nowMs + PERIOD_MS;
@@ -109,6 +109,6 @@ final class SourceLeaders {
         candidates.addLast(failed);
         failuresInARow++;
         wanted = true;
-        notBeforeMs = FetcherEvents.nowMs() + backoff.nextDelayMs();
+        notBeforeMs = FetcherEvents.nowMs() + FetcherEvents.BACKOFF.afterFailures(failureCount++);
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.metadata.config;
 
+import io.chronik.base.TimeUnits;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -20,21 +21,6 @@ public final class ValueSuggestion {
     private static final Pattern AMBIGUOUS = Pattern.compile("[-+]?\\d{1,3}\\.\\d{3}");
     private static final Map<String, Long> BYTES =
             Map.of("b", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30, "t", 1L << 40);
-    private static final long DAY_MS = 86_400_000;
-    private static final Map<String, Long> TIMES_MS = Map.ofEntries(
-            Map.entry("ms", 1L),
-            Map.entry("s", 1_000L),
-            Map.entry("sec", 1_000L),
-            Map.entry("second", 1_000L),
-            Map.entry("m", 60_000L),
-            Map.entry("min", 60_000L),
-            Map.entry("minute", 60_000L),
-            Map.entry("h", 3_600_000L),
-            Map.entry("hour", 3_600_000L),
-            Map.entry("d", DAY_MS),
-            Map.entry("day", DAY_MS),
-            Map.entry("w", 7 * DAY_MS),
-            Map.entry("week", 7 * DAY_MS));
 
     private ValueSuggestion() {}
 
@@ -101,8 +87,9 @@ public final class ValueSuggestion {
                     ? Optional.of(BigDecimal.valueOf(BYTES.getOrDefault(unit.substring(0, 1), 1L)))
                     : Optional.empty();
         }
-        Long countedMs = TIMES_MS.get(singular(name.substring(name.lastIndexOf('.') + 1)));
-        Long unitMs = TIMES_MS.get(singular(unit));
+        Long countedMs = TimeUnits.lengthMs(singular(name.substring(name.lastIndexOf('.') + 1)))
+                .orElse(null);
+        Long unitMs = TimeUnits.lengthMs(singular(unit)).orElse(null);
         return countedMs == null || unitMs == null
                 ? Optional.empty()
                 : Optional.of(BigDecimal.valueOf(unitMs).divide(BigDecimal.valueOf(countedMs)));

@@ -1,5 +1,6 @@
 package io.chronik.queues.state;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.metadata.PartitionImage;
@@ -18,9 +19,8 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// Takes a call to the share coordinator of its key, on this node or another, and repeats it while the coordinator
 /// moves or loads. Any thread.
 final class StateClient {
-    private static final long FIRST_PAUSE_MS = 5;
     /// While the coordinator moves or loads. A failover waits this long at most after the new one is ready.
-    private static final long MAX_PAUSE_MS = 40;
+    private static final Backoff BACKOFF = new Backoff(5, 40);
     /// While the coordinator cannot commit, as with too few in-sync replicas.
     private static final long UNAVAILABLE_PAUSE_MS = 250;
 
@@ -68,7 +68,7 @@ final class StateClient {
                                     Errors.COORDINATOR_NOT_AVAILABLE.exception("No share coordinator responded within "
                                             + patienceMs + " ms. Check the leaders and the ISR of "
                                             + Topic.SHARE_GROUP_STATE_TOPIC_NAME + ".")));
-            attempt(call, FIRST_PAUSE_MS);
+            attempt(call, BACKOFF.firstMs());
             return call.result().whenComplete((_, _) -> patience.cancel());
         });
     }
@@ -80,10 +80,10 @@ final class StateClient {
             if (error.isSuccess()) call.result().complete(result);
             else if (!isPassing(error.error(), call.key())) call.result().completeExceptionally(error.exception());
             else {
-                long waitMs = error.is(Errors.COORDINATOR_NOT_AVAILABLE) && pauseMs == MAX_PAUSE_MS
+                long waitMs = error.is(Errors.COORDINATOR_NOT_AVAILABLE) && pauseMs == BACKOFF.maxMs()
                         ? UNAVAILABLE_PAUSE_MS
                         : pauseMs;
-                timers.after(waitMs, () -> attempt(call, Math.min(2 * pauseMs, MAX_PAUSE_MS)));
+                timers.after(waitMs, () -> attempt(call, BACKOFF.after(pauseMs)));
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.chronik.registry.api;
 
+import io.chronik.base.BoundedCache;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
 import io.chronik.schemas.CompatibilityCheck;

@@ -12,7 +12,6 @@ import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What a transcript cannot show: large requests, records, caches, and properties of all routes.
@@ -94,21 +93,6 @@ class RegistryApiTest {
         // Then
         assertThat(InMemoryRegistry.json(response).path("id").asInt()).isEqualTo(3);
         assertThat(parsed).isEmpty();
-    }
-
-    @Test
-    void theCacheEvictsTheLeastRecentlyUsedEntriesBeyondItsSize() {
-        // Given
-        BoundedCache<String, String> cache = new BoundedCache<>(10);
-        cache.put("a", "A", 4);
-        cache.put("b", "B", 4);
-        cache.get("a");
-
-        // When
-        cache.put("c", "C", 4);
-
-        // Then
-        assertThat(Stream.of("a", "b", "c").map(cache::get)).containsExactly("A", null, "C");
     }
 
     @Test

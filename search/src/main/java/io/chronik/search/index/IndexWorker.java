@@ -30,7 +30,7 @@ final class IndexWorker implements Runnable {
     private final Supplier<Assignment> assignment;
     private final Throttle throttle;
     private final LongSupplier clock;
-    private final Backoff opening = new Backoff(30_000, 0);
+    private final Retry opening = new Retry(30_000, 0);
     private Optional<BatchEmbedder> embedder = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private long unpaidBytes;

@@ -34,7 +34,7 @@ final class PartitionIndexer {
     private final int partition;
     private final IndexStore store;
     private final DocumentWriter documents;
-    private final Backoff backoff = new Backoff(1_000, 1_000);
+    private final Retry retry = new Retry(1_000, 1_000);
     private long start;
     private long next;
     private int leaderEpoch;
@@ -69,8 +69,8 @@ final class PartitionIndexer {
         return partition;
     }
 
-    Backoff backoff() {
-        return backoff;
+    Retry retry() {
+        return retry;
     }
 
     long lagOffsets() {
@@ -93,11 +93,11 @@ final class PartitionIndexer {
         } else if (nowMs - shorterSinceMs.getAsLong() >= TRUNCATION_GRACE_MS) {
             startOver(log.start());
         }
-        if (!hasWork()) backoff.succeed();
+        if (!hasWork()) retry.succeed();
     }
 
     void fail(Failure failure, long nowMs) {
-        backoff.fail(String.valueOf(failure.getMessage()), nowMs);
+        retry.fail(String.valueOf(failure.getMessage()), nowMs);
         isSuspect = true;
     }
 

@@ -1,5 +1,8 @@
 package io.chronik.search.index;
 
+import io.chronik.base.ByteRateLimiter;
+import org.jspecify.annotations.Nullable;
+
 /// The read rate that all indexes of a node share. Readers pay afterwards, in the order in which they come.
 /// Thread-safe.
 final class Throttle {
@@ -9,7 +12,7 @@ final class Throttle {
     /// The time that indexing itself takes is not lost to the rate.
     private static final long CREDIT_MS = 250;
 
-    private double paidUntilMs = Double.NEGATIVE_INFINITY;
+    private @Nullable ByteRateLimiter limiter;
 
     /// Small enough for ten reads a second.
     static int readBytes(long bytesPerSecond) {
@@ -18,12 +21,14 @@ final class Throttle {
 
     /// Returns when the reader may continue.
     synchronized long pay(long bytes, long bytesPerSecond, long nowMs) {
-        paidUntilMs = Math.max(paidUntilMs, (double) (nowMs - CREDIT_MS)) + bytes * 1_000.0 / bytesPerSecond;
-        return (long) paidUntilMs;
+        if (limiter == null) limiter = new ByteRateLimiter(bytesPerSecond, CREDIT_MS, nowMs);
+        limiter.setRate(bytesPerSecond, nowMs);
+        limiter.take(bytes, nowMs);
+        return nowMs + limiter.usedUpForMs(nowMs);
     }
 
     /// Forgets what was owed at another rate.
     synchronized void reset() {
-        paidUntilMs = Double.NEGATIVE_INFINITY;
+        limiter = null;
     }
 }

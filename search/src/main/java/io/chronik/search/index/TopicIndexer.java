@@ -27,8 +27,8 @@ final class TopicIndexer {
     private final IndexStore store;
     private final DocumentWriter documents;
     private final List<PartitionIndexer> partitions = new ArrayList<>();
-    private final Backoff describing = new Backoff(1_000, 1_000);
-    private final Backoff embedding = new Backoff(5_000, 0);
+    private final Retry describing = new Retry(1_000, 1_000);
+    private final Retry embedding = new Retry(5_000, 0);
     private @Nullable SourceTopic topic;
     private long describedMs;
     private int turn;
@@ -47,13 +47,13 @@ final class TopicIndexer {
         if (current == null) return;
         // One partition without a leader fails the whole request, so those that have failed are asked for singly.
         List<PartitionIndexer> healthy = partitions.stream()
-                .filter(partition -> !partition.backoff().isFailing())
+                .filter(partition -> !partition.retry().isFailing())
                 .toList();
         boolean areObserved =
                 healthy.isEmpty() || observe(current, healthy, context).isEmpty();
         for (PartitionIndexer partition : partitions) {
-            Backoff backoff = partition.backoff();
-            if (backoff.isFailing() ? !backoff.isDue(context.clock().getAsLong()) : areObserved) continue;
+            Retry retry = partition.retry();
+            if (retry.isFailing() ? !retry.isDue(context.clock().getAsLong()) : areObserved) continue;
             observe(current, List.of(partition), context)
                     .ifPresent(
                             failure -> partition.fail(failure, context.clock().getAsLong()));
@@ -69,14 +69,13 @@ final class TopicIndexer {
         return topic == null
                 || partitions.stream()
                         .allMatch(partition -> partition.hasFinishedRound()
-                                || partition.backoff().isFailing());
+                                || partition.retry().isFailing());
     }
 
     /// Whether all partitions could be read at the last attempt.
     boolean isHealthy() {
         return topic != null
-                && partitions.stream()
-                        .noneMatch(partition -> partition.backoff().isFailing());
+                && partitions.stream().noneMatch(partition -> partition.retry().isFailing());
     }
 
     /// Gives the next partition its turn. Returns the bytes that were read, or nothing if no partition can advance.
@@ -86,7 +85,7 @@ final class TopicIndexer {
         for (int i = 0; i < partitions.size(); i++) {
             turn = (turn + 1) % partitions.size();
             PartitionIndexer partition = partitions.get(turn);
-            if (partition.hasWork() && partition.backoff().isDue(nowMs))
+            if (partition.hasWork() && partition.retry().isDue(nowMs))
                 return OptionalInt.of(advance(topic, partition, context));
         }
         embedding.succeed();
@@ -110,7 +109,7 @@ final class TopicIndexer {
         for (PartitionIndexer partition : partitions) {
             lag += partition.lagOffsets();
             defects = defects.plus(partition.position().defects());
-            if (problem.isEmpty()) problem = partition.backoff().problem(nowMs);
+            if (problem.isEmpty()) problem = partition.retry().problem(nowMs);
         }
         return new Progress(lag, defects, problem);
     }
@@ -118,7 +117,7 @@ final class TopicIndexer {
     private int advance(SourceTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
         try {
             int bytes = partition.advance(current, context);
-            partition.backoff().succeed();
+            partition.retry().succeed();
             embedding.succeed();
             return bytes;
         } catch (Failure e) {

@@ -2,6 +2,7 @@ package io.chronik.search.node;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.search.IndexStatus;
+import io.chronik.base.Backoff;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.server.child.ClusterAccess;
@@ -25,8 +26,7 @@ final class LocalIndexes implements AutoCloseable {
 
     private static final long POLL_MS = 1_000;
     private static final long STARTING_POLL_MS = 50;
-    private static final long MIN_BACKOFF_MS = 200;
-    private static final long MAX_BACKOFF_MS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(200, 30_000);
 
     /// The backoff is reset when the last failure is this long ago.
     private static final long STABLE_MS = 60_000;
@@ -109,7 +109,7 @@ final class LocalIndexes implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (Causes.isLinkage(e)) cluster.node().guard().disable(e);
             LOG.atError().setCause(e).log("cannot update the search indexes; will retry");
-            var _ = closed.await(MAX_BACKOFF_MS, TimeUnit.MILLISECONDS);
+            var _ = closed.await(BACKOFF.maxMs(), TimeUnit.MILLISECONDS);
             return true;
         }
     }
@@ -140,7 +140,7 @@ final class LocalIndexes implements AutoCloseable {
 
     private void backOff(String reason) throws InterruptedException {
         int earlier = failures;
-        long backoffMs = Math.min(MIN_BACKOFF_MS << Math.min(earlier, 10), MAX_BACKOFF_MS);
+        long backoffMs = BACKOFF.afterFailures(earlier);
         lastFailure = reason;
         lastFailureMs = nowMs();
         failures = earlier + 1;

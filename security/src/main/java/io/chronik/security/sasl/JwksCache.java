@@ -1,5 +1,6 @@
 package io.chronik.security.sasl;
 
+import io.chronik.base.Backoff;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -82,7 +83,7 @@ final class JwksCache {
             nextReadMs = nowMs.getAsLong() + MIN_BETWEEN_READS_MS;
             LOG.atInfo().addKeyValue("keys", keys.size()).log("loaded the OAUTHBEARER keys (JWKS)");
         } catch (IOException e) {
-            long backoffMs = Math.min(intervals.maxRetryMs(), intervals.retryMs() << Math.min(failures++, 20));
+            long backoffMs = new Backoff(intervals.retryMs(), intervals.maxRetryMs()).afterFailures(failures++);
             nextReadMs = nowMs.getAsLong() + backoffMs;
             LOG.atWarn()
                     .addKeyValue("source", source)

@@ -1,5 +1,6 @@
 package io.chronik.server.peer;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.log.disk.SystemError;
 import io.chronik.server.config.HostPort;
@@ -41,8 +42,7 @@ import org.slf4j.LoggerFactory;
 final class PeerLink implements PeerConnection {
     static final int MAX_IN_FLIGHT = 8;
     static final int MAX_WAITING = 1_000;
-    static final long MIN_BACKOFF_MS = 20;
-    static final long MAX_BACKOFF_MS = 500;
+    static final Backoff BACKOFF = new Backoff(20, 500);
     /// From the first packet until the peer's ApiVersions response.
     static final long OPEN_TIMEOUT_MS = 1_500;
 
@@ -162,7 +162,7 @@ final class PeerLink implements PeerConnection {
             return;
         }
         session = null;
-        backoffMs = ended.responded ? 0 : Math.clamp(2 * backoffMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
+        backoffMs = ended.responded ? 0 : BACKOFF.after(backoffMs);
         retryAtMs = dialer.nowMs() + backoffMs;
         // Notify the listeners first, so that they know the reason when the requests fail.
         for (Consumer<Reason> told : listeners) told.accept(reason);

@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
 import io.chronik.log.read.LogView;
@@ -226,7 +227,7 @@ public final class Repairs {
     private void retryLater(Entry entry) {
         boolean hopeful = entry.counted.stream().anyMatch(entry.partition.view().log()::awaitsRepair);
         long longestMs = hopeful ? context.timeoutMs / 2 : (long) LONGEST_PAUSE_FACTOR * context.timeoutMs;
-        entry.pauseMs = Math.clamp(2 * entry.pauseMs, context.timeoutMs / FIRST_PAUSE_DIVISOR, longestMs);
+        entry.pauseMs = new Backoff(context.timeoutMs / FIRST_PAUSE_DIVISOR, longestMs).after(entry.pauseMs);
         entry.retry = context.lane.after(entry.pauseMs, () -> onDue(entryOf(entry.partition)));
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.base.Wakeups;
 import io.chronik.replication.FetchPoint;
@@ -66,7 +67,7 @@ final class ReplicaFetcher {
     /// Before this time, only urgent changes are sent.
     private long awaitsCommitUntilMs = Long.MIN_VALUE;
 
-    private int pauseMs = FIRST_PAUSE_MS;
+    private long pauseMs = FIRST_PAUSE_MS;
     private boolean paused;
     private boolean closed;
 
@@ -222,6 +223,6 @@ final class ReplicaFetcher {
             paused = false;
             sendChanges();
         });
-        pauseMs = Math.min(2 * pauseMs, settings.backoffMs());
+        pauseMs = new Backoff(FIRST_PAUSE_MS, settings.backoffMs()).after(pauseMs);
     }
 }

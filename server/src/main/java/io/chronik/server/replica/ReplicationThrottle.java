@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.base.ByteRateLimiter;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;

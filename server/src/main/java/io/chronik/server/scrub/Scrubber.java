@@ -1,7 +1,7 @@
 package io.chronik.server.scrub;
 
+import io.chronik.base.ByteRateLimiter;
 import io.chronik.log.disk.CheckpointFile;
-import io.chronik.server.replica.ByteRateLimiter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

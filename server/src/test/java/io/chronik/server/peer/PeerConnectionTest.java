@@ -106,7 +106,7 @@ class PeerConnectionTest {
         assertThat(reasons).containsExactly(Reason.TIMED_OUT);
         // When an answer comes after all, and the next request is under way.
         CompletableFuture<PeerResponse> next = ask(5_000);
-        time.advance(PeerLink.MIN_BACKOFF_MS);
+        time.advance(PeerLink.BACKOFF.firstMs());
         wire().acceptWith(SERVED);
         first.answer(late, named("late"));
         wire().answerNext(named("next"));
@@ -226,7 +226,7 @@ class PeerConnectionTest {
         wire().end(new ConnectException("Connection refused"));
         address = Optional.of(new HostPort("127.0.0.1", 9193));
         var _ = ask(5_000);
-        time.advance(PeerLink.MIN_BACKOFF_MS);
+        time.advance(PeerLink.BACKOFF.firstMs());
         assertThat(dialer.dialled).containsExactly(ADDRESS, new HostPort("127.0.0.1", 9193));
     }
 
@@ -268,7 +268,7 @@ class PeerConnectionTest {
         // When
         time.advance(1_000);
         var _ = ask(1_000);
-        time.advance(PeerLink.MIN_BACKOFF_MS);
+        time.advance(PeerLink.BACKOFF.firstMs());
         wire().acceptWith(SERVED);
 
         // Then

@@ -1,5 +1,6 @@
 package io.chronik.tiers.collect;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.metadata.tier.TiersImage;
 import io.chronik.objectstore.ObjectStore;
@@ -146,7 +147,7 @@ public final class Collector implements AutoCloseable {
             if (sweeps) scheduleSweep();
             if (werePinsDue && (failure.isPresent() || !pins.findings().isEmpty())) {
                 pinsDue = true;
-                pinRetryMs = Math.min(2 * pinRetryMs, settings.sweepIntervalMs());
+                pinRetryMs = new Backoff(settings.minRetryMs(), settings.sweepIntervalMs()).after(pinRetryMs);
             }
             if (sweepDue) next();
             else schedulePins();

@@ -1,5 +1,6 @@
 package io.chronik.tiers.collect;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
@@ -44,6 +45,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
     private final ObjectStore store;
     private final LongSupplier random;
     private final CollectSettings settings;
+    private final Backoff backoff;
     private final OriginalCluster original = new OriginalCluster();
 
     private Lane.Timer timer = () -> {};
@@ -77,6 +79,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         this.store = store;
         this.random = random;
         this.settings = settings;
+        this.backoff = new Backoff(settings.minRetryMs(), settings.maxRetryMs());
         this.retryMs = settings.minRetryMs();
         this.pausedUntilMs = lane.nowMs();
         this.failureExpiresMs = lane.nowMs();
@@ -219,9 +222,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         }
         if (generation.isEmpty()) return;
         // A store that lists but rejects writes passes every probe, so the pause has a backoff of its own.
-        pauseMs = isRepeated
-                ? Math.clamp(2 * pauseMs, settings.minRetryMs(), settings.maxRetryMs())
-                : settings.minRetryMs();
+        pauseMs = backoff.after(isRepeated ? pauseMs : 0);
         pausedUntilMs = lane.nowMs() + pauseMs;
         generation = OptionalLong.empty();
         if (!checking) checkIn(pauseMs);
@@ -329,7 +330,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
             checkIn(failure.isEmpty() ? settings.checkIntervalMs() : settings.maxRetryMs());
         } else {
             checkIn(retryMs);
-            retryMs = Math.min(2 * retryMs, settings.maxRetryMs());
+            retryMs = backoff.after(retryMs);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.admin.backup.ObjectIssue;
+import io.chronik.base.ByteRateLimiter;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
@@ -61,7 +62,7 @@ public final class Copier implements AutoCloseable {
     private final CheckSchedule checks;
     private final AtomicInteger checkRequests = new AtomicInteger();
     private final LongAdder repairedObjects = new LongAdder();
-    private final Throttle throttle = new Throttle();
+    private final ByteRateLimiter uploads = new ByteRateLimiter(Long.MAX_VALUE, 1, 0);
     private final Map<Partition, LedPartition> led = new LinkedHashMap<>();
     private final SequencedSet<LedPartition> awaitingTurn = new LinkedHashSet<>();
     private final List<Planning> toPlan = new ArrayList<>();
@@ -359,8 +360,14 @@ public final class Copier implements AutoCloseable {
         return hurriedToMs;
     }
 
+    /// An object is sent at full speed, and the next waits until it is paid for. Returns 0 if this one may be sent
+    /// now, and otherwise how long to wait before asking again.
     long throttle(long sizeBytes) {
-        return throttle.take(sizeBytes, settings.bytesPerSecond(), lane.nowMs());
+        long nowMs = lane.nowMs();
+        uploads.setRate(settings.bytesPerSecond(), nowMs);
+        long waitMs = uploads.usedUpForMs(nowMs);
+        if (waitMs == 0) uploads.take(sizeBytes, nowMs);
+        return waitMs;
     }
 
     void plan(LedPartition partition, Situation situation) {

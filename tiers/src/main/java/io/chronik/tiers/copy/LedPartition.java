@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.base.Backoff;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -502,7 +503,7 @@ final class LedPartition {
             failure = why;
             publish(RemoteParts.logOf(partition.view()));
         }
-        backoffMs = Math.clamp(2 * backoffMs, settings.minBackoffMs(), settings.maxBackoffMs());
+        backoffMs = new Backoff(settings.minBackoffMs(), settings.maxBackoffMs()).after(backoffMs);
         return ports.lane().nowMs() + backoffMs;
     }
 

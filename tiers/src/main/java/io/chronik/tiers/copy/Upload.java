@@ -75,7 +75,7 @@ final class Upload {
         void run() throws IOException;
     }
 
-    /// `throttle` is called on the lane; see [Throttle#take].
+    /// `throttle` is called on the lane; see [Copier#throttle].
     Upload(
             Copier.Ports ports,
             Partition partition,

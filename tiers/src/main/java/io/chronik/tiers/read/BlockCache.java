@@ -2,6 +2,7 @@ package io.chronik.tiers.read;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.ByteRateLimiter;
 import io.chronik.base.Lane;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
@@ -43,7 +44,7 @@ final class BlockCache {
     private final Executor starter;
     private final ReadProblems problems;
     private final BlockMemory memory;
-    private final DownloadRate rate;
+    private final ByteRateLimiter rate;
 
     /// The least recently used first.
     private final Map<RemoteSegment, CachedSegment> segments = new LinkedHashMap<>(16, 0.75f, true);
@@ -71,7 +72,7 @@ final class BlockCache {
         this.starter = starter;
         this.problems = problems;
         this.memory = new BlockMemory(settings);
-        this.rate = new DownloadRate(settings.maxBytesPerSecond(), timers.nowMs());
+        this.rate = new ByteRateLimiter(settings.maxBytesPerSecond().getAsLong(), timers.nowMs());
     }
 
     /// Throws [NotLoaded] or [LogDamaged].
@@ -264,7 +265,8 @@ final class BlockCache {
     }
 
     private boolean mayStart(int maxRequests) {
-        return requests < maxRequests && rate.allows(timers.nowMs());
+        rate.setRate(settings.maxBytesPerSecond().getAsLong(), timers.nowMs());
+        return requests < maxRequests && !rate.isUsedUp(timers.nowMs());
     }
 
     private boolean mayReadAhead() {
@@ -302,7 +304,7 @@ final class BlockCache {
     private void start(List<Part> run) {
         int[] sizes = run.stream().mapToInt(Part::sizeBytes).toArray();
         requests++;
-        for (int sizeBytes : sizes) rate.charge(sizeBytes);
+        for (int sizeBytes : sizes) rate.take(sizeBytes, timers.nowMs());
         deferred.add(() -> starter.execute(() -> download(run, sizes)));
     }
 

@@ -1,7 +1,7 @@
 package io.chronik.tiers.read;
 
+import io.chronik.base.BoundedCache;
 import io.chronik.tiers.format.RemoteSegment;
-import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// What lookups by timestamp have learned from blocks that did not have their answer. A lookup starts anew after each
@@ -16,14 +16,15 @@ final class SearchedBlocks {
     /// @param noneFromMs no record of the range has this timestamp or a later one
     record Known(long maxTimestamp, long noneFromMs) {}
 
-    private final LinkedHashMap<Range, Known> known = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<Range, Known> known = new BoundedCache<>(MAX_COUNT);
 
-    synchronized @Nullable Known of(Range range) {
+    @Nullable
+    Known of(Range range) {
         return known.get(range);
     }
 
     synchronized void add(Range range, Known learned) {
-        known.merge(range, learned, (one, other) -> one.noneFromMs < other.noneFromMs ? one : other);
-        if (known.size() > MAX_COUNT) known.pollFirstEntry();
+        Known before = known.get(range);
+        if (before == null || learned.noneFromMs <= before.noneFromMs) known.put(range, learned, 1);
     }
 }

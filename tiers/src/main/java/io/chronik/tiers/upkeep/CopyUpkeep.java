@@ -1,6 +1,7 @@
 package io.chronik.tiers.upkeep;
 
 import io.chronik.admin.backup.ObjectIssue;
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
@@ -14,8 +15,7 @@ import org.slf4j.LoggerFactory;
 /// an [ObjectImport], or a new copy. Owned by the copier's lane, except for [#issue()].
 public final class CopyUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(CopyUpkeep.class);
-    private static final long MIN_RETRY_MS = 500;
-    private static final long MAX_RETRY_MS = 15_000;
+    private static final Backoff BACKOFF = new Backoff(500, 15_000);
 
     /// A single failure is usually followed by a success.
     private static final int FAILURES_TO_REPORT = 3;
@@ -174,7 +174,7 @@ public final class CopyUpkeep {
 
     private void onFailure(Throwable thrown, boolean checks) {
         failure = StoreFailure.in(thrown).map(StoreFailure::getMessage).orElseGet(thrown::toString);
-        retryAtMs = lane.nowMs() + Math.min(MAX_RETRY_MS, MIN_RETRY_MS << Math.min(failureCount++, 10));
+        retryAtMs = lane.nowMs() + BACKOFF.afterFailures(failureCount++);
         if (checks) return;
         isRecopyDue = canRecopy;
         if (UpkeepContext.isDamage(thrown) || StoreFailure.is(thrown, StoreFailure.Kind.NO_SUCH_BUCKET))

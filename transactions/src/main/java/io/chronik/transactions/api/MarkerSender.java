@@ -1,5 +1,6 @@
 package io.chronik.transactions.api;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.metadata.ClusterImage;
@@ -36,8 +37,7 @@ import org.slf4j.LoggerFactory;
 final class MarkerSender implements MarkerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(MarkerSender.class);
     private static final int TIMEOUT_MS = 30_000;
-    private static final long MIN_BACKOFF_MS = 20;
-    private static final long MAX_BACKOFF_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
     private final int nodeId;
     private final Supplier<ClusterImage> image;
@@ -84,7 +84,7 @@ final class MarkerSender implements MarkerWriter {
         /// Partitions that do not have the marker for sure. Guarded by this.
         private final Set<TopicPartition> missing;
 
-        private long backoffMs = MIN_BACKOFF_MS;
+        private long backoffMs;
 
         Sending(End end) {
             this.end = end;
@@ -215,9 +215,8 @@ final class MarkerSender implements MarkerWriter {
         }
 
         private synchronized long nextBackoffMs() {
-            long now = backoffMs;
-            backoffMs = Math.min(MAX_BACKOFF_MS, 2 * backoffMs);
-            return now;
+            backoffMs = BACKOFF.after(backoffMs);
+            return backoffMs;
         }
     }
 }

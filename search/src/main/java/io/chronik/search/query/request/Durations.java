@@ -1,5 +1,6 @@
 package io.chronik.search.query.request;
 
+import io.chronik.base.TimeUnits;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,13 +15,7 @@ public final class Durations {
         if (!duration.matches())
             throw element.invalid(
                     "must be an integer with the unit ms, s, m, h or d, but is " + Element.quote(element.text()));
-        long unitMs = switch (duration.group(2)) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            default -> 86_400_000;
-        };
-        return Long.parseLong(duration.group(1)) * unitMs;
+        return Long.parseLong(duration.group(1))
+                * TimeUnits.lengthMs(duration.group(2)).orElseThrow();
     }
 }

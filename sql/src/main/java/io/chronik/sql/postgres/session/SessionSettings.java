@@ -2,6 +2,7 @@ package io.chronik.sql.postgres.session;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.TimeUnits;
 import io.chronik.metadata.config.Printable;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
@@ -112,13 +113,7 @@ record SessionSettings(SortedMap<String, String> values) {
     private static long timeMs(String value) {
         Matcher time = TIME.matcher(value);
         checked(time.matches(), value, "statement_timeout", "write it as 500, '500ms', '30s' or '2min'");
-        long unitMs = switch (String.valueOf(time.group(2))) {
-            case "s" -> 1_000;
-            case "min" -> 60_000;
-            case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            default -> 1;
-        };
+        long unitMs = TimeUnits.lengthMs(String.valueOf(time.group(2))).orElse(1L);
         return Math.min(Integer.MAX_VALUE, Long.parseLong(time.group(1)) * unitMs);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.tiers.backup.cut;
 
+import io.chronik.base.Backoff;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.WallClock;
@@ -120,7 +121,7 @@ public final class Cuts {
         if (point.recoveryPointMs() >= takenMs) retryMs = MIN_RETRY_MS;
         else if (!pending.isEmpty() && pending.getLast().isSettled() && waitMs == periodMs) {
             waitMs = Math.min(periodMs, clock.nowMs() - takenMs + retryMs);
-            retryMs = Math.min(periodMs, 2 * retryMs);
+            retryMs = new Backoff(MIN_RETRY_MS, periodMs).after(retryMs);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.tiers.backup.cut;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Backoff;
 import io.chronik.base.Tags;
 import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.extension.PeerCall;
@@ -31,6 +32,8 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
 
     /// A commit that takes longer is stalled, and the others do not wait for it.
     private static final long DRAIN_MS = 1_000;
+
+    private static final Backoff POLLS = new Backoff(1, 32);
 
     @Override
     public Map<Integer, CutNodes.Response> send(Collection<Integer> nodeIds, CutNodes.Request request) {
@@ -66,7 +69,7 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
 
     private List<CommitPause.Shard> drain() {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MS);
-        for (long waitMs = 1; ; waitMs = Math.min(2 * waitMs, 32)) {
+        for (long waitMs = POLLS.firstMs(); ; waitMs = POLLS.after(waitMs)) {
             List<CommitPause.Shard> shards = pause(PAUSE_MS);
             long oldestMs = shards.stream()
                     .mapToLong(CommitPause.Shard::committingMs)

@@ -1,6 +1,7 @@
 package io.chronik.tiers.restore.load;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.base.Backoff;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
@@ -42,8 +43,7 @@ public final class PartitionLoader implements TierPart {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoader.class);
     private static final int PARALLEL_LOADS = 4;
-    private static final long MIN_PAUSE_MS = 20;
-    private static final long MAX_PAUSE_MS = 10_000;
+    private static final Backoff BACKOFF = new Backoff(20, 10_000);
 
     public record Ended() {}
 
@@ -98,14 +98,14 @@ public final class PartitionLoader implements TierPart {
     }
 
     private void run(Task task) {
-        for (long pauseMs = MIN_PAUSE_MS; isWanted(task); pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs)) {
+        for (long pauseMs = BACKOFF.firstMs(); isWanted(task); pauseMs = BACKOFF.after(pauseMs)) {
             try {
                 if (load(task))
                     DECISION.await(
                             cluster.metadata(),
                             new LoadedPartitions(List.of(new LoadedPartitions.Loaded(
                                     task.id.topicId(), task.id.partition(), task.leaderEpoch))));
-                else pauseMs = Math.min(pauseMs, 5 * MIN_PAUSE_MS);
+                else pauseMs = Math.min(pauseMs, 5 * BACKOFF.firstMs());
             } catch (CancellationException | RetriableException _) {
                 // The replica has been closed, or the controller is changing.
             } catch (IOException | RuntimeException failure) {

@@ -1,4 +1,4 @@
-package io.chronik.server.replica;
+package io.chronik.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,13 +1,14 @@
 package io.chronik.search.index;
 
+import io.chronik.base.Backoff;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// When to repeat something that has failed, and why it has.
-final class Backoff {
+final class Retry {
     private static final long FIRST_DELAY_MS = 50;
 
-    private final long maxDelayMs;
+    private final Backoff backoff;
     private final long quietMs;
     private @Nullable String reason;
     private long sinceMs;
@@ -15,14 +16,14 @@ final class Backoff {
     private long retryAtMs;
 
     /// @param quietMs how long a failure must last to be a [#problem]
-    Backoff(long maxDelayMs, long quietMs) {
-        this.maxDelayMs = maxDelayMs;
+    Retry(long maxDelayMs, long quietMs) {
+        this.backoff = new Backoff(FIRST_DELAY_MS, maxDelayMs);
         this.quietMs = quietMs;
     }
 
     void fail(String why, long nowMs) {
         if (reason == null) sinceMs = nowMs;
-        delayMs = reason == null ? FIRST_DELAY_MS : Math.min(maxDelayMs, delayMs * 2);
+        delayMs = backoff.after(reason == null ? 0 : delayMs);
         retryAtMs = nowMs + delayMs;
         reason = why;
     }

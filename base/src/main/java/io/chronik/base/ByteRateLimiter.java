@@ -1,18 +1,26 @@
-package io.chronik.server.replica;
+package io.chronik.base;
 
-/// A token bucket for bytes, with a burst of one second. A caller may take more than is available, because the size
+/// A token bucket for bytes, in which `Long.MAX_VALUE` bytes per second mean no limit. A caller may take more than is
+/// available, because the size
 /// of a fetch is not known in advance. The bucket is then empty until the debt is repaid. Not thread-safe.
 public final class ByteRateLimiter {
     private static final double MS_PER_SECOND = 1_000;
 
+    private final long burstMs;
     private double bytesPerMs;
     private double left;
     private long nowMs;
 
-    /// Starts full at `nowMs`.
+    /// With a burst of one second.
     public ByteRateLimiter(long bytesPerSecond, long nowMs) {
+        this(bytesPerSecond, 1_000, nowMs);
+    }
+
+    /// Starts full at `nowMs`. `burstMs` is how much unused time can be made up for.
+    public ByteRateLimiter(long bytesPerSecond, long burstMs, long nowMs) {
+        this.burstMs = burstMs;
         this.bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
-        this.left = (double) bytesPerSecond;
+        this.left = capacity();
         this.nowMs = nowMs;
     }
 
@@ -20,10 +28,10 @@ public final class ByteRateLimiter {
     public void setRate(long bytesPerSecond, long atMs) {
         advance(atMs);
         bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
-        left = Math.min(left, (double) bytesPerSecond);
+        left = bytesPerSecond == Long.MAX_VALUE ? capacity() : Math.min(left, capacity());
     }
 
-    boolean isUsedUp(long atMs) {
+    public boolean isUsedUp(long atMs) {
         advance(atMs);
         return left <= 0;
     }
@@ -41,7 +49,11 @@ public final class ByteRateLimiter {
 
     private void advance(long atMs) {
         if (atMs <= nowMs) return;
-        left = Math.min(left + (atMs - nowMs) * bytesPerMs, MS_PER_SECOND * bytesPerMs);
+        left = Math.min(left + (atMs - nowMs) * bytesPerMs, capacity());
         nowMs = atMs;
+    }
+
+    private double capacity() {
+        return burstMs * bytesPerMs;
     }
 }
