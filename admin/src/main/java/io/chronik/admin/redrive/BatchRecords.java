@@ -4,7 +4,6 @@ import io.chronik.admin.record.BatchPieces;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.KafkaException;
@@ -42,9 +41,11 @@ public final class BatchRecords {
         int start = piece.position();
         int end = ByteUtils.readVarint(piece) + piece.position();
         piece.position(end);
-        byte[] own = end - start == piece.capacity() ? piece.array() : Arrays.copyOfRange(piece.array(), start, end);
+        ByteBuffer record = piece.slice(start, end - start);
+        if (end - start < piece.capacity())
+            record = ByteBuffer.allocate(end - start).put(record).flip();
         Long appendTimeMs = batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : null;
         return DefaultRecord.readFrom(
-                ByteBuffer.wrap(own), batch.baseOffset(), batch.baseTimestamp(), batch.baseSequence(), appendTimeMs);
+                record, batch.baseOffset(), batch.baseTimestamp(), batch.baseSequence(), appendTimeMs);
     }
 }

@@ -2,7 +2,6 @@ package io.chronik.server.repair;
 
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
-import io.chronik.base.Tags;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.metadata.ClusterImage;
@@ -118,7 +117,7 @@ public final class Repairs {
         return repairs;
     }
 
-    /// Handles the requests with [Tags#PEER_REPAIR].
+    /// Handles other replicas' requests for ranges.
     public RangeHandler handler() {
         return new RangeHandler(context.registry, context.image, context.diskReaders);
     }

@@ -16,7 +16,6 @@ import io.chronik.server.handover.DataDisk;
 import io.chronik.server.handover.ProbeFile;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.membership.ClusterDiscovery;
-import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.EventLoops;
