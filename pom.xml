@@ -17,31 +17,37 @@
   <modules>
     <!-- First: it takes long, and needs none of the others. -->
     <module>.ci/lint</module>
-    <module>base</module>
-    <module>log</module>
-    <module>replication</module>
-    <module>metadata</module>
-    <module>coordinators</module>
-    <module>schemas</module>
-    <module>admin</module>
-    <module>objectstore</module>
-    <module>server</module>
-    <module>groups</module>
-    <module>transactions</module>
-    <module>security</module>
-    <module>registry</module>
-    <module>links</module>
-    <module>queues</module>
-    <module>telemetry</module>
-    <module>tiers</module>
-    <module>sql</module>
-    <module>search</module>
-    <module>console</module>
-    <module>junit</module>
-    <module>simulator</module>
-    <module>cli</module>
-    <module>integration-tests</module>
-    <module>bench</module>
+    <module>core/base</module>
+    <module>core/log</module>
+    <module>core/replication</module>
+    <module>core/metadata</module>
+    <module>core/coordinators</module>
+    <module>libs/schemas</module>
+    <module>libs/admin</module>
+    <module>libs/objectstore</module>
+    <module>node/host</module>
+    <module>node/network</module>
+    <module>node/http</module>
+    <module>node/quorum</module>
+    <module>node/partitions</module>
+    <module>node/server</module>
+    <module>testing/testkit</module>
+    <module>broker/groups</module>
+    <module>broker/transactions</module>
+    <module>broker/security</module>
+    <module>services/registry</module>
+    <module>broker/links</module>
+    <module>broker/queues</module>
+    <module>broker/telemetry</module>
+    <module>broker/tiers</module>
+    <module>services/sql</module>
+    <module>services/search</module>
+    <module>apps/console</module>
+    <module>apps/junit</module>
+    <module>testing/simulator</module>
+    <module>apps/cli</module>
+    <module>testing/integration-tests</module>
+    <module>testing/bench</module>
   </modules>
 
   <properties>
@@ -94,6 +100,16 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-host</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-partitions</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-partitions</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-testkit</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><version>${project.version}</version></dependency>

@@ -27,18 +27,18 @@ build() {
 
 # The files of the packages, with their Java runtime. The integration tests run their nodes from there.
 build_program() {
-  packaging/build program cli/target/chronik-*/chronik-*/ && mv "$built.new" "$built"
+  packaging/build program apps/cli/target/chronik-*/chronik-*/ && mv "$built.new" "$built"
 }
 
 # Whether nothing has changed since the last build and build_program.
 is_built() {
-  [ -f "$built" ] && [ -x "$program" ] && [ -f integration-tests/target/test.classpath ] &&
-    [ -z "$(find chronik conf licenses packaging/* pom.xml .ci/lint/pom.xml ./*/pom.xml ./*/src \
+  [ -f "$built" ] && [ -x "$program" ] && [ -f testing/integration-tests/target/test.classpath ] &&
+    [ -z "$(find chronik conf licenses packaging/* pom.xml .ci/lint/pom.xml ./*/*/pom.xml ./*/*/src \
       -name target -prune -o -newer "$built" -print -quit)" ]
 }
 
 all_modules() {
-  sed -n 's|.*<module>\([a-z].*\)</module>|\1|p' pom.xml
+  sed -n 's|.*<module>[a-z]*/\(.*\)</module>|\1|p' pom.xml
 }
 
 # Prints the given modules and all that depend on them.
@@ -47,7 +47,7 @@ with_dependents() {
   found=$(printf '%s\n' "$@" | sort -u)
   while [ "$found" != "$before" ]; do
     before=$found
-    found=$(for module in $before; do grep -l "<artifactId>chronik-$module<" ./*/pom.xml; done | cut -d / -f 2 | sort -u)
+    found=$(for module in $before; do grep -l "<artifactId>chronik-$module<" ./*/*/pom.xml; done | cut -d / -f 3 | sort -u)
   done
   echo "$found"
 }
@@ -58,7 +58,7 @@ unit_tests() {
   classes=$(mktemp)
   run=${classes##*/}
   for module in $1; do
-    [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java'
+    find ./*/"$module"/src/test/java -name '*Test.java' 2>/dev/null
   done | sed 's|.*/src/test/java/||' >"$classes"
   maven -T 3 -P built -Dsurefire.includesFile="$classes" -Dmaven.test.failure.ignore -Dtest.reports="$PWD/.cache/check/$run" \
     -DtempDir="surefire-$run" "${@:2}" test | tee "$classes.log" || result=1

@@ -7,8 +7,8 @@ scale=1
 
 nightly_stage() {
   case $1 in
-    ecosystem) integration-tests/run.sh ecosystem ;;
-    upgrade) one_test integration-tests/upgrade.sh af6ff0d && one_test integration-tests/upgrade.sh 56d5fe4 ;;
+    ecosystem) testing/integration-tests/run.sh ecosystem ;;
+    upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 ;;
     # Fewer seeds than the minimum would not reach all cases, which the tests check.
     simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
     fuzz)
@@ -19,11 +19,11 @@ nightly_stage() {
     node) soak node tools files ;;
     fault | crash | cluster | chaos) soak "$1" ;;
     memory) IT_OPTS="-Dtest.scale=$(scaled 2) ${IT_OPTS:-}" soak nightly ;;
-    requests) one_test integration-tests/requests.sh run "$(scaled 10000000)" ;;
-    limits) one_test integration-tests/limits.sh ;;
-    overload) one_test integration-tests/overload.sh "$(scaled 300)" ;;
+    requests) one_test testing/integration-tests/requests.sh run "$(scaled 10000000)" ;;
+    limits) one_test testing/integration-tests/limits.sh ;;
+    overload) one_test testing/integration-tests/overload.sh "$(scaled 300)" ;;
     semantic-search) one_test semantic_search ;;
-    console) one_test console/browser/run scale ;;
+    console) one_test apps/console/browser/run scale ;;
     packages) packaging/test/run nightly ;;
     bench) one_test ./chronik bench quick ;;
     speed) one_test .ci/speed "$(git rev-list -1 --before='25 hours ago' HEAD)" ;;
@@ -41,7 +41,7 @@ fuzz() {
 }
 
 soak() {
-  integration-tests/run.sh "--nightly=$scale" "$@"
+  testing/integration-tests/run.sh "--nightly=$scale" "$@"
 }
 
 one_test() {
@@ -51,7 +51,7 @@ one_test() {
 semantic_search() {
   local home=${CHRONIK_CACHE:-$HOME/.cache/chronik}/semantic-search
   python3 -m venv "$home" && "$home/bin/pip" -q install huggingface_hub numpy onnxruntime 'tokenizers>=1' &&
-    "$home/bin/python" integration-tests/semantic_search.py "$program"
+    "$home/bin/python" testing/integration-tests/semantic_search.py "$program"
 }
 
 read_nightly_options() {

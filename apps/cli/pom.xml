@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-cli</artifactId>
   <description>The chronik command and the distribution.</description>
@@ -117,7 +118,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>echo "commit=$(../packaging/commit)" >"$0"</argument>
+                <argument>echo "commit=$(../../packaging/commit)" >"$0"</argument>
                 <argument>${project.build.outputDirectory}/io/chronik/cli/commit.properties</argument>
               </arguments>
             </configuration>
@@ -131,7 +132,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>exec "$(../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.aot.PicocliJarUpgrader "$@"</argument>
+                <argument>exec "$(../../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.aot.PicocliJarUpgrader "$@"</argument>
                 <classpath/>
                 <argument>${picocli.directory}</argument>
               </arguments>
@@ -159,7 +160,7 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>set -o pipefail; ../packaging/pack "$0" | gzip -n >"$1"</argument>
+                <argument>set -o pipefail; ../../packaging/pack "$0" | gzip -n >"$1"</argument>
                 <argument>${distribution.directory}</argument>
                 <argument>${project.build.directory}/chronik-${project.version}.tar.gz</argument>
               </arguments>

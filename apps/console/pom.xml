@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-console</artifactId>
   <description>The pages of the console, and the routes under /v1 that they stand on.</description>

@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-junit</artifactId>
   <description>A JUnit extension that runs a node in the JVM of the tests.</description>
@@ -23,7 +24,7 @@
 
   <build>
     <resources>
-      <resource><directory>../licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
+      <resource><directory>../../licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
     </resources>
     <plugins>
       <!-- The node's libraries are nested in the jar, off the class path of the tests (docs/design/runtime.md). -->

@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-transactions</artifactId>
   <description>Producer ids and transactions as a feature of the server: the transaction coordinator and its request handlers.</description>

@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-coordinators</artifactId>
   <description>Runs a coordinator's state machines on an internal topic: elections, replay and writes, on Kafka's coordinator runtime.</description>

@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-replication</artifactId>
   <description>What is decided about a partition: roles, progress, high watermark, acknowledgements. No I/O.</description>

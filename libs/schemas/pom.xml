@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-schemas</artifactId>
   <description>Avro, Protobuf and JSON Schema: parsing, compatibility, and payloads in the schema registry's wire format.</description>

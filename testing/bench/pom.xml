@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-bench</artifactId>
   <description>Measures a node, beside Apache Kafka on the same machine. Not part of the distribution.</description>

@@ -2,7 +2,7 @@
 # Records how Apache Kafka responds to clients that lack a permission: every version of every API, without each
 # permission in turn.
 #
-#   integration-tests/authorization.sh record   writes src/test/resources/io/chronik/it/authorization/kafka.tsv,
+#   testing/integration-tests/authorization.sh record   writes src/test/resources/io/chronik/it/authorization/kafka.tsv,
 #                                               which AuthorizationTest compares a node's responses with
 set -euo pipefail
 if [ "${1:-}" != record ]; then
@@ -10,8 +10,8 @@ if [ "${1:-}" != record ]; then
   exit 2
 fi
 cd "$(dirname "${BASH_SOURCE[0]}")"
-../.ci/build.sh
-# shellcheck source=integration-tests/kafka.sh
+../../.ci/build.sh
+# shellcheck source=testing/integration-tests/kafka.sh
 source ./kafka.sh
 
 port=${KAFKA_PORT:-19392}

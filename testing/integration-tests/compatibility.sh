@@ -4,13 +4,13 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 matrix=${1:-target/api-matrix.tsv}
-written=$(sed '/^## Different error codes/,$d' ../docs/compatibility.md)
+written=$(sed '/^## Different error codes/,$d' ../../docs/compatibility.md)
 {
   printf '%s\n\n' "$written"
   cat <<'HEAD'
 ## Different error codes
 
-`integration-tests/requests.sh compare` sends generated requests of every API and version to a node and to Kafka 4.4. The error codes
+`testing/integration-tests/requests.sh compare` sends generated requests of every API and version to a node and to Kafka 4.4. The error codes
 are equal except for these. `*` means any code, and `no answer` means that Kafka sends no response.
 
 | API | Chronik | Kafka | When | Why |
@@ -27,8 +27,8 @@ compares each response with the one recorded from Kafka 4.4: every field, null a
 ports, clock times, disk sizes, metadata log offsets and the wording of messages are masked. The test fails on a difference that is
 not in this table, and on a row that no longer applies. `*` is any text, and `~` marks a name from a scenario.
 
-The scenarios are text files in `integration-tests/src/test/resources/io/chronik/it/responses`. After adding a request there, run
-`integration-tests/requests.sh record` to get Kafka's response.
+The scenarios are text files in `testing/integration-tests/src/test/resources/io/chronik/it/responses`. After adding a request there, run
+`testing/integration-tests/requests.sh record` to get Kafka's response.
 
 Broker settings are compared for a sample of names. Some have other defaults here, or are read-only where Kafka can change them
 at run time; the [configuration reference](reference/configuration.md) lists them all.
@@ -43,7 +43,7 @@ HEAD
 ## Every API and version
 
 `ApiMatrixTest` sends each version of each API as raw bytes to a running node. It sends one request that succeeds and, if the version
-has a field that can be invalid, one that fails. `integration-tests/compatibility.sh` generates this table from the results.
+has a field that can be invalid, one that fails. `testing/integration-tests/compatibility.sh` generates this table from the results.
 
 | Key | API | Versions | Tested success | Tested error |
 |---|---|---|---|---|
@@ -55,4 +55,4 @@ HEAD
       if ($4 == "success") good[key] = $5; else bad[key] = $5 }
     END { for (k = 0; k < 200; k++) if (k in name)
       printf "| %d | %s | %d-%d | %s | %s |\n", k, name[k], low[k], high[k], good[k], bad[k] }' "$matrix"
-} >../docs/compatibility.md
+} >../../docs/compatibility.md

@@ -2,10 +2,10 @@
 # Runs unmodified programs that need exactly-once against nodes built from this checkout; docs/tested.md describes
 # each one. Builds and installs whatever is missing, and exits with 0 if all results are correct.
 #
-#   integration-tests/ecosystem.sh           all of them
-#   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
+#   testing/integration-tests/ecosystem.sh           all of them
+#   testing/integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
 #                                            mirrormaker spring share-consumers share-tools
-#   integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
+#   testing/integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
@@ -39,9 +39,9 @@ for name in "$@"; do
   esac
 done
 
-JAVA_HOME=$(../chronik --java-home)
+JAVA_HOME=$(../../chronik --java-home)
 export JAVA_HOME
-../.ci/build.sh
+../../.ci/build.sh
 # A program that can't be installed is an error, and so is a name without a test.
 export CI=true
 # shellcheck disable=SC2086

@@ -1,23 +1,23 @@
 #!/usr/bin/env bash
 # Runs an Apache Kafka broker on loopback, to compare Chronik with or to mirror from. Kafka comes from Maven Central
-# (bench/kafka/pom.xml). It listens on PORT, and its controller on PORT + 1.
+# (testing/bench/kafka/pom.xml). It listens on PORT, and its controller on PORT + 1.
 #
-#   integration-tests/kafka.sh PORT DIR [key=value...]   runs it in the foreground, with its data in DIR
-#   integration-tests/kafka.sh --install                 only downloads Kafka
+#   testing/integration-tests/kafka.sh PORT DIR [key=value...]   runs it in the foreground, with its data in DIR
+#   testing/integration-tests/kafka.sh --install                 only downloads Kafka
 #
 # The settings override those of a single broker. KAFKA_JVM_OPTS has more options for the JVM.
 # Other scripts in this directory source this file and call start_kafka.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
-java=$(../chronik --java-home)/bin/java
+java=$(../../chronik --java-home)/bin/java
 peer=${CHRONIK_CACHE:-$HOME/.cache/chronik}/kafka-peer
 
 fetch_kafka() {
   mkdir -p "$peer"
   if cmp -s ../bench/kafka/pom.xml "$peer/pom.xml" && [ -s "$peer/classpath" ]; then return; fi
   echo "fetching Apache Kafka from Maven Central ..." >&2
-  JAVA_HOME=${java%/bin/java} "$(../chronik --maven)" -q -B -f ../bench/kafka/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+  JAVA_HOME=${java%/bin/java} "$(../../chronik --maven)" -q -B -f ../bench/kafka/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
     -Dmdep.outputFile="$peer/classpath" >"$peer/install.log" 2>&1 || { cat "$peer/install.log" >&2; exit 1; }
   cp ../bench/kafka/pom.xml "$peer/"
 }

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # A manual fuzz test: starts a node and sends it valid and nearly valid requests of every API and version that it serves.
 #
-#   integration-tests/requests.sh run 10000000 [SEED]     sends that many; the node must respond to each, not leak, and restart
-#   integration-tests/requests.sh replay C:SEED...        replays the requests that a failure printed
-#   integration-tests/requests.sh compare PORT 20000 [SEED]  the same requests to the real Kafka on 127.0.0.1:PORT, with
+#   testing/integration-tests/requests.sh run 10000000 [SEED]     sends that many; the node must respond to each, not leak, and restart
+#   testing/integration-tests/requests.sh replay C:SEED...        replays the requests that a failure printed
+#   testing/integration-tests/requests.sh compare PORT 20000 [SEED]  the same requests to the real Kafka on 127.0.0.1:PORT, with
 #                                                         group.min.session.timeout.ms=50 and group.initial.rebalance.delay.ms=0:
 #                                                         lists the error codes and other fields that differ
-#   integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its full responses to the scenarios in
+#   testing/integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its full responses to the scenarios in
 #                                                         src/test/resources/io/chronik/it/responses, which ResponsesTest replays
 #
 # Exits with 0 on success. Extra JVM options: IT_OPTS="-Dit.keep=1".
@@ -19,8 +19,8 @@ case ${1:-} in
     exit 2
     ;;
 esac
-../.ci/build.sh
-# shellcheck source=integration-tests/kafka.sh
+../../.ci/build.sh
+# shellcheck source=testing/integration-tests/kafka.sh
 source ./kafka.sh
 classpath=target/test-classes:$(cat target/test.classpath)
 

@@ -2,11 +2,11 @@
 # The integration tests: real processes, real clients, real faults. Nodes run from the packages' files, on their Java
 # runtime; this script builds those if they are out of date.
 #
-#   integration-tests/run.sh                     all that ./check --full runs
-#   integration-tests/run.sh guarantees          those that docs/guarantees.md names; `rest` runs the others
-#   integration-tests/run.sh TAG…                node tools files fault crash cluster chaos, or ecosystem
-#   integration-tests/run.sh CLASS…              such as ExactlyOnceTest
-#   integration-tests/run.sh --nightly[=SCALE] … the long variants; the tag `nightly` selects tests that have no short one
+#   testing/integration-tests/run.sh                     all that ./check --full runs
+#   testing/integration-tests/run.sh guarantees          those that docs/guarantees.md names; `rest` runs the others
+#   testing/integration-tests/run.sh TAG…                node tools files fault crash cluster chaos, or ecosystem
+#   testing/integration-tests/run.sh CLASS…              such as ExactlyOnceTest
+#   testing/integration-tests/run.sh --nightly[=SCALE] … the long variants; the tag `nightly` selects tests that have no short one
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.seed=1 -Dit.keep=1". The last line is `N passed, N failed, N skipped`.
 set -uo pipefail
@@ -19,7 +19,7 @@ nightly=0 at_once=3 tags='' excluded='nightly | ecosystem' classes=() filters=()
 guarantees() {
   local test ordered
   ordered=$(grep -rl @TestMethodOrder src/test/java)
-  grep -oE '[A-Za-z0-9]+Test\.[A-Za-z0-9]+' ../docs/guarantees.md | while read -r test; do
+  grep -oE '[A-Za-z0-9]+Test\.[A-Za-z0-9]+' ../../docs/guarantees.md | while read -r test; do
     if [[ $ordered == *"/${test%.*}.java"* ]]; then echo "${test%.*}#.*"; else echo "${test/./#}"; fi
   done | paste -sd '|' -
 }
@@ -51,7 +51,7 @@ elif [ "$nightly" = 0 ]; then
   filters+=(--exclude-tag=nightly)
 fi
 
-java=$(../chronik --java-home)/bin/java && ../.ci/build.sh || exit 1
+java=$(../../chronik --java-home)/bin/java && ../../.ci/build.sh || exit 1
 classpath=target/test-classes:$(cat target/test.classpath)
 log=target/it.log reports=target/it-reports
 
@@ -95,6 +95,6 @@ slowest
 echo "$SECONDS s in all, $(awk '{ print int($1 + $2) }' target/it-cpu) s of CPU time with all nodes and clients"
 if [ "$result" -ne 0 ]; then
   failures 30 | sed 's/^/[ERROR] /'
-  echo "full output: integration-tests/$log"
+  echo "full output: testing/integration-tests/$log"
 fi
-awk -f ../.ci/reports.awk "$reports"/*.xml && exit "$result"
+awk -f ../../.ci/reports.awk "$reports"/*.xml && exit "$result"

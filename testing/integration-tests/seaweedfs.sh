@@ -13,7 +13,7 @@ if [ ! -e "$home/installed" ]; then
   else
     python3 -m venv "$home"
     "$home/bin/pip" -q install py-rattler==0.28.0
-    "$home/bin/python" "$here/../packaging/helm/conda_install.py" "$home/conda" "seaweedfs=$version"
+    "$home/bin/python" "$here/../../packaging/helm/conda_install.py" "$home/conda" "seaweedfs=$version"
   fi
   touch "$home/installed"
 fi >&2

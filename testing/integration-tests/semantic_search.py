@@ -1,8 +1,8 @@
 """Searches the sentences of docs/ by meaning, with a real model on loopback, and measures the recall.
 
     pip install huggingface_hub numpy onnxruntime 'tokenizers>=1'
-    python integration-tests/semantic_search.py [CHRONIK]   starts a node, shows some queries and measures recall@10
-    python integration-tests/semantic_search.py --serve PORT   only serves the model at /v1/embeddings
+    python testing/integration-tests/semantic_search.py [CHRONIK]   starts a node, shows some queries and measures recall@10
+    python testing/integration-tests/semantic_search.py --serve PORT   only serves the model at /v1/embeddings
 
 The model is the ONNX form of sentence-transformers/all-MiniLM-L6-v2, from huggingface.co.
 """
@@ -26,7 +26,7 @@ import onnxruntime
 from huggingface_hub import hf_hub_download
 from tokenizers import Padding, Tokenizer, Truncation
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 MODEL = "sentence-transformers/all-MiniLM-L6-v2"
 ONNX_REPOSITORY = "Xenova/all-MiniLM-L6-v2"
 QUESTIONS = [

@@ -2,17 +2,17 @@
 # Takes a secured three-node cluster of an earlier release to this build, back, and forward again under load, checks that
 # nothing is lost, and finalizes the upgrade.
 #
-#   integration-tests/upgrade.sh [COMMIT]     the default is af6ff0d, which is release 0.1
+#   testing/integration-tests/upgrade.sh [COMMIT]     the default is af6ff0d, which is release 0.1
 #
 # The first run builds COMMIT from git into ${CHRONIK_CACHE:-~/.cache/chronik}. IT_OPTS="-Dit.keep=1" keeps the nodes' logs.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 if ! commit=$(git rev-parse -q --verify "${1:-af6ff0d}^{commit}" 2>/dev/null); then
-  echo "upgrade.sh: this clone has no commit ${1:-af6ff0d}; usage: integration-tests/upgrade.sh [COMMIT]" >&2
+  echo "upgrade.sh: this clone has no commit ${1:-af6ff0d}; usage: testing/integration-tests/upgrade.sh [COMMIT]" >&2
   exit 2
 fi
-../.ci/build.sh
-JAVA_HOME=$(../chronik --java-home)
+../../.ci/build.sh
+JAVA_HOME=$(../../chronik --java-home)
 export JAVA_HOME CHRONIK_CLASS_ARCHIVE=off
 
 old=${CHRONIK_CACHE:-$HOME/.cache/chronik}/release-$commit
@@ -22,8 +22,8 @@ if [ ! -d "$old" ]; then
   source=$(mktemp -d "$old.XXXXXX")
   trap 'rm -rf "$source"' EXIT
   git -C .. archive "$commit" | tar -x -C "$source"
-  MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(../chronik --maven)" -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl cli -am package
-  mv "$source"/cli/target/chronik-*/chronik-*/ "$old"
+  MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(../../chronik --maven)" -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl :chronik-cli -am package
+  mv "$(find "$source" -type d -path '*/cli/target/chronik-*/chronik-*' -prune)" "$old"
 fi
 
 # shellcheck disable=SC2086 # IT_OPTS has several options.

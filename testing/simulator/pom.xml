@@ -5,6 +5,7 @@
     <groupId>io.chronik</groupId>
     <artifactId>chronik-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-simulator</artifactId>
   <description>A cluster under one seed: the real owners, simulated disks, network, consensus and time. Tests only.</description>
@@ -25,7 +26,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-testkit</artifactId><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId><scope>test</scope></dependency>

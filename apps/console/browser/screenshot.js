@@ -10,5 +10,5 @@ await page.goto(`http://${node.http}/#/groups`);
 await page.getByText("demo-billing").waitFor();
 await page.goto(`http://${node.http}/#/topics/demo-orders?filter=${encodeURIComponent("value.total>50")}`);
 await page.getByText(/50 records · [\d,]+ searched/).waitFor();
-await page.screenshot({ path: "../docs/images/console.png" });
+await page.screenshot({ path: "../../docs/images/console.png" });
 await page.context().browser().close();

@@ -4,7 +4,7 @@
 set -euo pipefail
 cache=${CHRONIK_CACHE:-$HOME/.cache/chronik}/go
 here=$(cd "$(dirname "$0")" && pwd)
-example=$here/../../../examples/go
+example=$here/../../../../examples/go
 version=go1.26.8
 mkdir -p "$cache"
 [ -x "$cache/orders" ] && [ -x "$cache/example" ] &&

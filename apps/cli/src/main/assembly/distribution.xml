@@ -12,14 +12,14 @@
     </dependencySet>
   </dependencySets>
   <fileSets>
-    <fileSet><directory>${project.basedir}/../licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode></fileSet>
+    <fileSet><directory>${project.basedir}/../../licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode></fileSet>
     <!-- The only modified library (docs/design/runtime.md). -->
     <fileSet><directory>${picocli.directory}</directory><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
   </fileSets>
   <files>
-    <file><source>${project.basedir}/../chronik</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
-    <file><source>${project.basedir}/../conf/server.properties</source><outputDirectory>conf</outputDirectory></file>
-    <file><source>${project.basedir}/../LICENSE</source></file>
-    <file><source>${project.basedir}/../README.md</source></file>
+    <file><source>${project.basedir}/../../chronik</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>${project.basedir}/../../conf/server.properties</source><outputDirectory>conf</outputDirectory></file>
+    <file><source>${project.basedir}/../../LICENSE</source></file>
+    <file><source>${project.basedir}/../../README.md</source></file>
   </files>
 </assembly>

@@ -32,7 +32,7 @@ class AdvisedCommandsTest {
         for (Path source : sources)
             unknownIn(Files.readString(source)).forEach(advice -> unknown.add(source + ": " + advice));
 
-        assertThat(sources).contains(Path.of("../README.md")).hasSizeGreaterThan(1_000);
+        assertThat(sources).contains(Path.of("../../README.md")).hasSizeGreaterThan(1_000);
         assertThat(unknown).isEmpty();
     }
 
@@ -72,7 +72,7 @@ class AdvisedCommandsTest {
 
     private static List<Path> sources() throws IOException {
         List<Path> found = new ArrayList<>();
-        Files.walkFileTree(Path.of(".."), new SimpleFileVisitor<>() {
+        Files.walkFileTree(Path.of("../.."), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 return OTHER_DIRECTORY

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 /// Keeps `docs/reference/cli.md` in step with the commands. The introduction above the marker is written by hand.
 class CliReferenceTest {
-    private static final Path PAGE = Path.of("../docs/reference/cli.md");
+    private static final Path PAGE = Path.of("../../docs/reference/cli.md");
     private static final String MARKER = "CliReferenceTest says how to update it. -->\n";
-    private static final String UPDATE = "mvn -q test -pl cli -am -Dtest=CliReferenceTest"
+    private static final String UPDATE = "mvn -q test -pl :chronik-cli -am -Dtest=CliReferenceTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.rewrite=true";
 
     @Test

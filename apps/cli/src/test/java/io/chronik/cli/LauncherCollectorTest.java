@@ -30,7 +30,7 @@ class LauncherCollectorTest {
     static void install() throws IOException {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("lib"));
-        Files.copy(Path.of("..", "chronik"), home.resolve("bin/chronik"));
+        Files.copy(Path.of("../..", "chronik"), home.resolve("bin/chronik"));
         Files.createFile(home.resolve("lib/chronik-cli-0.jar"));
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
         assertThat(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true))

@@ -101,7 +101,8 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--warm-pages",
-            description = "Gives every broker memory pages that were in use until just now; see bench/RESULTS.md.")
+            description =
+                    "Gives every broker memory pages that were in use until just now; see testing/bench/RESULTS.md.")
     private boolean warmPages;
 
     @Option(names = "--no-save", description = "Print only: no result file, no change to the pages.")
@@ -115,7 +116,7 @@ final class CompareCommand implements Callable<Integer> {
         String stamp = STAMP.format(Instant.now());
         Results results = new Results(facts(stamp));
         if (!unsaved) results.addLimits(MachineProbe.flat(MachineProbe.run(work)));
-        Path directory = Bench.home().resolve(warmPages ? "bench/results/warm" : "bench/results");
+        Path directory = Bench.home().resolve(warmPages ? "testing/bench/results/warm" : "testing/bench/results");
         Path file = Files.createDirectories(directory).resolve(stamp + "-" + Bench.commit() + ".json");
         Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults, applications);
         List<String> failures = new SideBySide(work, warmPages, plan, this::taking).measure(selected, results, () -> {

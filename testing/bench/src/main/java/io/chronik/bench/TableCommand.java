@@ -7,12 +7,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Renders the tables in README.md and bench/RESULTS.md.
+/// Renders the tables in README.md and testing/bench/RESULTS.md.
 @Command(
         name = "table",
         mixinStandardHelpOptions = true,
-        description = "Renders the tables of README.md and bench/RESULTS.md again from"
-                + " bench/results/*.json; the newest results of a case count.",
+        description = "Renders the tables of README.md and testing/bench/RESULTS.md again from"
+                + " testing/bench/results/*.json; the newest results of a case count.",
         footer = {
             "",
             "Examples:",

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class DistributionTest {
     /// The result of `packaging/build program`.
-    static final Path PACKAGED = Path.of(System.getProperty("it.home", "../packaging/target/program/usr/lib/chronik"))
+    static final Path PACKAGED = Path.of(
+                    System.getProperty("it.home", "../../packaging/target/program/usr/lib/chronik"))
             .toAbsolutePath();
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

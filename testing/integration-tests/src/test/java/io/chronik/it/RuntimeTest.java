@@ -26,7 +26,7 @@ class RuntimeTest {
 
     @Test
     void hasEveryModuleThatAJarRefersTo() {
-        List<String> needed = lines("../packaging/runtime", "--modules", PACKAGED + "/lib");
+        List<String> needed = lines("../../packaging/runtime", "--modules", PACKAGED + "/lib");
 
         assertThat(needed).contains("jdk.management", "java.sql");
         assertThat(lines(RUNTIME + "/bin/java", "--list-modules"))

@@ -114,9 +114,9 @@ class ShippedLibrariesTest {
         return file.getFileName().toString();
     }
 
-    /// `cli/target/chronik-VERSION/chronik-VERSION`
+    /// `apps/cli/target/chronik-VERSION/chronik-VERSION`
     private static Path distribution() {
-        return list(Path.of("..", "cli", "target").toAbsolutePath().normalize()).stream()
+        return list(Path.of("../..", "apps", "cli", "target").toAbsolutePath().normalize()).stream()
                 .map(directory -> directory.resolve(name(directory)))
                 .filter(Files::isDirectory)
                 .findFirst()

@@ -56,6 +56,6 @@ class ConfigurationPageTest {
         Path here = Path.of("").toAbsolutePath();
         return Files.isDirectory(here.resolve("conf"))
                 ? here
-                : here.resolve("..").normalize();
+                : here.resolve("../..").normalize();
     }
 }

@@ -7,7 +7,11 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ClusterConfig;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.Feature;
+import io.chronik.server.http.HttpServer;
+import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -56,7 +60,14 @@ class HonouredSettingsAreReadTest {
 
     @BeforeAll
     static void readClasses() throws IOException, URISyntaxException {
-        List<Class<?>> ofModules = new ArrayList<>(List.of(NodeConfig.class, KafkaConfigCatalog.class));
+        List<Class<?>> ofModules = new ArrayList<>(List.of(
+                KafkaConfigCatalog.class,
+                NodeConfig.class,
+                PeerNetwork.class,
+                HttpServer.class,
+                MetadataService.class,
+                PartitionRegistry.class,
+                Feature.class));
         ServiceLoader.load(Feature.class).forEach(feature -> ofModules.add(feature.getClass()));
         for (Class<?> ofModule : ofModules) {
             Path module = Path.of(

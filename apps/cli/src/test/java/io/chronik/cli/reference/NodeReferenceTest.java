@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Keeps the references of the HTTP API and of the metrics in step with what a node with all features of the
 /// distribution registers. The text outside the markers of a page is written by hand.
 class NodeReferenceTest {
-    private static final Path REFERENCE = Path.of("../docs/reference");
-    private static final String UPDATE = "mvn -q test -pl cli -am -Dtest=NodeReferenceTest"
+    private static final Path REFERENCE = Path.of("../../docs/reference");
+    private static final String UPDATE = "mvn -q test -pl :chronik-cli -am -Dtest=NodeReferenceTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.rewrite=true";
     private static final String BEGIN = "<!-- Generated; NodeReferenceTest says how to update it. -->\n";
     private static final String END = "<!-- End of the generated part. -->\n";

@@ -70,6 +70,6 @@ class AuthorizationTableTest {
         Path here = Path.of("").toAbsolutePath();
         return Files.isDirectory(here.resolve("conf"))
                 ? here
-                : here.resolve("..").normalize();
+                : here.resolve("../..").normalize();
     }
 }

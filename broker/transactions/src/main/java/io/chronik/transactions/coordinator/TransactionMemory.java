@@ -8,7 +8,7 @@ import org.apache.kafka.timeline.TimelineLong;
 import org.jspecify.annotations.Nullable;
 
 /// The estimated heap of the transactional ids of one [TransactionShard], counted against the node's limit. The costs
-/// are rounded up from what `integration-tests/limits.sh` measures. Belongs to the shard.
+/// are rounded up from what `testing/integration-tests/limits.sh` measures. Belongs to the shard.
 final class TransactionMemory {
     private static final long ID_BYTES = 500;
     private static final long PARTITION_BYTES = 80;

@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Errors;
 /// Counts the producers of one log against the node's limit for all logs. The first one is free: it is part of what
 /// a replica is estimated to cost. Owned by the log's lane.
 final class ProducerMemory {
-    /// The size of an entry with all its batches, rounded up from what `integration-tests/limits.sh` measures.
+    /// The size of an entry with all its batches, rounded up from what `testing/integration-tests/limits.sh` measures.
     static final long ENTRY_BYTES = 650;
 
     /// A log with fewer producers may use the reserve, so that a flood on one topic leaves the others usable.

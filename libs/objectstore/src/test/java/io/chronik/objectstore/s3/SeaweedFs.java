@@ -34,7 +34,7 @@ public final class SeaweedFs implements AutoCloseable {
     public static final int PORTS = 8;
 
     private static final List<String> PARTS = List.of("s3", "master", "volume", "filer");
-    private static final Path INSTALLER = Path.of("..", "integration-tests", "seaweedfs.sh");
+    private static final Path INSTALLER = Path.of("../..", "testing", "integration-tests", "seaweedfs.sh");
 
     private final Path directory;
     private final int firstPort;

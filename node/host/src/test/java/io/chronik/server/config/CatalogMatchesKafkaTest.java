@@ -87,7 +87,7 @@ class CatalogMatchesKafkaTest {
 
     private static Map<String, Defaults> documentedDifferences() throws IOException {
         // Tests run in the module's directory or in the repository's.
-        Path docs = Files.isDirectory(Path.of("docs")) ? Path.of("docs") : Path.of("../docs");
+        Path docs = Files.isDirectory(Path.of("docs")) ? Path.of("docs") : Path.of("../../docs");
         String page = Files.readString(docs.resolve("reference/configuration.md"));
         int start = page.indexOf("## Defaults that differ from Kafka");
         Map<String, Defaults> rows = new TreeMap<>();

@@ -295,7 +295,7 @@ class IndexesTest {
     }
 
     private static Path repositoryFile(String name) {
-        return Files.exists(Path.of(name)) ? Path.of(name) : Path.of("..", name);
+        return Files.exists(Path.of(name)) ? Path.of(name) : Path.of("../..", name);
     }
 
     private static List<String> ranking(IndexReader reader, Query query) throws IOException {

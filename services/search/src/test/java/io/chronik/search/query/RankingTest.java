@@ -95,7 +95,7 @@ class RankingTest {
     }
 
     private static List<String> paragraphs() throws IOException {
-        Path docs = Path.of(Files.isDirectory(Path.of("docs")) ? "docs" : "../docs");
+        Path docs = Path.of(Files.isDirectory(Path.of("docs")) ? "docs" : "../../docs");
         List<String> paragraphs = new ArrayList<>();
         try (Stream<Path> files = Files.list(docs.resolve("design"))) {
             for (Path file : files.sorted().toList())

@@ -25,7 +25,7 @@ public record Pages(Path checkout) {
                 new Sections(Files.readString(readme))
                         .with("headline", tables.headline)
                         .text());
-        Path results = checkout.resolve("bench/RESULTS.md");
+        Path results = checkout.resolve("testing/bench/RESULTS.md");
         pages.put(
                 results,
                 new Sections(Files.readString(results))
@@ -57,7 +57,7 @@ public record Pages(Path checkout) {
 
     /// The newest first.
     private List<Saved> saved() throws IOException {
-        try (Stream<Path> files = Files.list(checkout.resolve("bench/results"))) {
+        try (Stream<Path> files = Files.list(checkout.resolve("testing/bench/results"))) {
             return files.filter(file -> file.toString().endsWith(".json"))
                     .sorted(Comparator.comparing(Path::getFileName).reversed())
                     .map(file -> new Saved(file, Results.read(file)))

@@ -19,7 +19,7 @@ class PagesTest {
         Results results = new Results(Map.of("commit", name));
         results.add(caseName, "chronik", Measured.of(Metric.MIB_PER_SECOND, chronik));
         results.add(caseName, "kafka", Measured.of(Metric.MIB_PER_SECOND, 100));
-        Path file = directory.resolve("bench/results").resolve(name + ".json");
+        Path file = directory.resolve("testing/bench/results").resolve(name + ".json");
         results.write(file);
         return file;
     }
@@ -27,7 +27,8 @@ class PagesTest {
     @Test
     void thePagesOfThisRepositoryHaveTheTablesOfItsResults() throws IOException {
         // Not so: ./chronik bench table
-        for (Map.Entry<Path, String> page : new Pages(Path.of("..")).rendered().entrySet())
+        for (Map.Entry<Path, String> page :
+                new Pages(Path.of("../..")).rendered().entrySet())
             assertThat(Files.readString(page.getKey())).isEqualTo(page.getValue());
     }
 
@@ -39,7 +40,7 @@ class PagesTest {
         Path ofNoCase = saved("4", "a-case-of-the-past", 140);
 
         assertThat(new Pages(directory).prune()).containsExactly(covered, ofNoCase);
-        assertThat(directory.resolve("bench/results")).isDirectoryNotContaining(file -> file.equals(covered));
+        assertThat(directory.resolve("testing/bench/results")).isDirectoryNotContaining(file -> file.equals(covered));
         assertThat(another).exists();
         assertThat(newest).exists();
         assertThat(new Pages(directory).prune()).isEmpty();
@@ -50,7 +51,7 @@ class PagesTest {
         saved("1", "app-full-16p", 110);
         Path readme = directory.resolve("README.md");
         Files.writeString(readme, "a\n<!-- headline -->\n<!-- end of headline -->\n");
-        Files.writeString(directory.resolve("bench/RESULTS.md"), """
+        Files.writeString(directory.resolve("testing/bench/RESULTS.md"), """
                 <!-- targets -->
                 <!-- end of targets -->
                 <!-- limits -->
@@ -60,7 +61,7 @@ class PagesTest {
         new Pages(directory).rewrite();
 
         assertThat(readme).content().startsWith("a\n").contains("| full speed, 16 partitions: MiB/s | 110 |");
-        assertThat(directory.resolve("bench/RESULTS.md"))
+        assertThat(directory.resolve("testing/bench/RESULTS.md"))
                 .content()
                 .contains("| full speed, 16 partitions: MiB/s consumed | 110 |");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Every test that the guarantees or the table of feature pairs name exists.
 class GuaranteesTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
 
     private static String read(Path file) {
@@ -33,7 +33,7 @@ class GuaranteesTest {
                 .results()
                 .toList();
         List<Path> tests = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(ROOT)) {
+        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
             for (Path sources :
                     modules.map(module -> module.resolve("src/test/java")).toList()) {
                 if (Files.isDirectory(sources)) tests.addAll(testsIn(sources));

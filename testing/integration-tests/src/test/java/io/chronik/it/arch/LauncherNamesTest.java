@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// The classes and methods that the launcher names exist. The JVM silently ignores a JIT flag for an unknown method,
 /// and a failed AOT training run only makes starts slower, so nothing else would notice a rename.
 class LauncherNamesTest {
-    private static final Path LAUNCHER = Path.of("..", "chronik");
+    private static final Path LAUNCHER = Path.of("../..", "chronik");
     private static final Pattern INLINE_LOOP =
             Pattern.compile("for method in (.+); do\\s+.*CompileCommand=inline,([\\w.]+)\\$method");
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// For every version of every API, without each permission in turn, a node responds as Kafka does.
-/// `integration-tests/authorization.sh record` recorded Kafka's responses.
+/// `testing/integration-tests/authorization.sh record` recorded Kafka's responses.
 @Tag("node")
 class AuthorizationTest {
     private static final Path DIRECTORY = TempDirs.create("chronik-it-authorization");

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records a broker's responses. `integration-tests/authorization.sh` starts Kafka and runs this.
+/// Records a broker's responses. `testing/integration-tests/authorization.sh` starts Kafka and runs this.
 final class RecordKafkaCommand {
     private RecordKafkaCommand() {}
 

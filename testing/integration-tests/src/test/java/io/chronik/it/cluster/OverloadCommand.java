@@ -13,7 +13,8 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// `integration-tests/overload.sh`: three nodes with default timeouts under load, beside processes that only burn CPU.
+/// `testing/integration-tests/overload.sh`: three nodes with default timeouts under load, beside processes that only
+/// burn CPU.
 final class OverloadCommand {
     private static final int NODES = 3;
     private static final int PARTITIONS = 6;

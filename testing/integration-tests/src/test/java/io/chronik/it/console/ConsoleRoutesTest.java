@@ -438,7 +438,7 @@ class ConsoleRoutesTest {
             assertThat(pageBehindProxy.get("session").get("login").asText()).isEqualTo("required");
             assertThat(pageBehindProxy.ask("GET", "topics", "").body()).contains("needsLogin");
             assertThat(Pattern.compile("\\| `(POST|PUT|PATCH|DELETE) /v1/(\\S+)`")
-                            .matcher(Files.readString(Path.of("../docs/reference/http-api.md"))
+                            .matcher(Files.readString(Path.of("../../docs/reference/http-api.md"))
                                     .replaceAll("[{}]", ""))
                             .results()
                             .filter(route -> !route.group(2).matches(".*(session|search|export)|sql|search/.*")))

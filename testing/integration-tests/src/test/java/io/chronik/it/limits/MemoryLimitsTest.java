@@ -24,7 +24,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Every limit is wired up, with settings so low that each is reached at once. `integration-tests/limits.sh` does the
+/// Every limit is wired up, with settings so low that each is reached at once. `testing/integration-tests/limits.sh`
+/// does the
 /// same with the default settings.
 @Tag("node")
 class MemoryLimitsTest {

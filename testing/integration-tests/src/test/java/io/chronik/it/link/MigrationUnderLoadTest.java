@@ -26,7 +26,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// `integration-tests/ecosystem.sh migration`: three Kafka brokers move to three nodes under load, while brokers and
+/// `testing/integration-tests/ecosystem.sh migration`: three Kafka brokers move to three nodes under load, while
+/// brokers and
 /// nodes are killed. A consumer group and an exactly-once Streams application move with them.
 ///
 /// `-Dit.kills=N` sets how many of each side are killed in turn.

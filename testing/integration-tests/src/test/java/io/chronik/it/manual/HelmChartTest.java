@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// rest.
 @Tag("tools")
 class HelmChartTest {
-    private static final Path PACKAGING = Path.of("..", "packaging").toAbsolutePath();
+    private static final Path PACKAGING = Path.of("../..", "packaging").toAbsolutePath();
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /// Renders instead of installing. For `--reuse-values`, it keeps the options of the earlier calls.

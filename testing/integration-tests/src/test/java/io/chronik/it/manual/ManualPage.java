@@ -58,7 +58,7 @@ public final class ManualPage implements AutoCloseable {
     /// @param workDirectory where the commands run
     public static ManualPage of(String name, Path workDirectory) {
         try {
-            return new ManualPage(Path.of("..", "docs", name), workDirectory);
+            return new ManualPage(Path.of("../..", "docs", name), workDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

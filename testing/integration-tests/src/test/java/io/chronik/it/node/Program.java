@@ -12,11 +12,11 @@ public final class Program {
     private Program() {}
 
     public static Path home() {
-        Path home = Path.of(System.getProperty("it.home", "../packaging/target/program/usr/lib/chronik"))
+        Path home = Path.of(System.getProperty("it.home", "../../packaging/target/program/usr/lib/chronik"))
                 .toAbsolutePath()
                 .normalize();
         if (!Files.isDirectory(home))
-            throw new IllegalStateException(home + " does not exist; integration-tests/run.sh builds it");
+            throw new IllegalStateException(home + " does not exist; testing/integration-tests/run.sh builds it");
         return home;
     }
 

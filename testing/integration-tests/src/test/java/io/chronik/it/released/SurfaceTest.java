@@ -193,7 +193,7 @@ class SurfaceTest {
             }
         }
         assertThat(missing).hasSizeGreaterThan(1_000);
-        JsonNode current = json.readTree(Files.readString(Path.of("../docs/reference/openapi.json")));
+        JsonNode current = json.readTree(Files.readString(Path.of("../../docs/reference/openapi.json")));
         missing.removeAll(OpenApiSurface.of(current));
         assertThat(missing).isEmpty();
     }

@@ -3,7 +3,7 @@ package io.chronik.it.requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the generator manually. See `integration-tests/requests.sh` for its usage.
+/// Runs the generator manually. See `testing/integration-tests/requests.sh` for its usage.
 final class RequestsCommand {
     private static final int CONNECTIONS = 64;
     private static final int PARTS = 10;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A short run of the generator with a fixed seed. The nightly run uses a new seed and prints it. For long runs,
-/// use `integration-tests/requests.sh`.
+/// use `testing/integration-tests/requests.sh`.
 @Tag("node")
 class RequestsTest {
     private static final long KNOWN_SEED = 0x14;

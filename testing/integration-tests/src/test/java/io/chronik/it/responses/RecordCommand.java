@@ -13,7 +13,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
-/// Rewrites the responses in the scripts with those of a running Kafka. `integration-tests/requests.sh` starts it with
+/// Rewrites the responses in the scripts with those of a running Kafka. `testing/integration-tests/requests.sh` starts
+/// it with
 /// the two ports, the directory of the scripts, and optionally the names of the scripts to record.
 final class RecordCommand {
     /// Kafka shows the effect of these requests only some time after its response.

@@ -125,7 +125,7 @@ class ResponsesTest {
 
     private List<Difference> unexplained(Exchange exchange) {
         JsonNode kafka = Json.parse(Objects.requireNonNull(
-                exchange.step().recorded().get(exchange.label()), "run integration-tests/requests.sh record"));
+                exchange.step().recorded().get(exchange.label()), "run testing/integration-tests/requests.sh record"));
         return Difference.between(exchange.send().get(), kafka).stream()
                 .filter(difference -> !known.explain(exchange.step().api(), difference))
                 .toList();

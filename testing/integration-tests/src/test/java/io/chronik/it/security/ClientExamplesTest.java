@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 @Tag("files")
 class ClientExamplesTest {
     private static final Path EXAMPLES =
-            Path.of("..", "examples").toAbsolutePath().normalize();
+            Path.of("../..", "examples").toAbsolutePath().normalize();
     private static final String JAVA = "java/example/ProduceAndConsume.java";
     private static final String PYTHON = "python/produce_and_consume.py";
     private static final String GO = "go/main.go";

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("measures all processes that this JVM has started")
 @EnabledOnOs(OS.LINUX)
 class MemoryBudgetTest {
-    private static final Path CHART_VALUES = Path.of("../packaging/helm/chronik/values.yaml");
+    private static final Path CHART_VALUES = Path.of("../../packaging/helm/chronik/values.yaml");
     private static final Path LAUNCHER = Program.launcher();
     private static final double SCALE = Double.parseDouble(System.getProperty("test.scale", "1"));
     private static final long RECORDS = (long) (1_000_000 * SCALE);

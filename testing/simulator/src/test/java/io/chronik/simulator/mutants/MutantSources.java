@@ -37,9 +37,9 @@ final class MutantSources {
 
     private static List<Path> sources() {
         Path here = Path.of("").toAbsolutePath();
-        Path root = Files.isDirectory(here.resolve("simulator")) ? here : here.resolve("..");
+        Path root = Files.isDirectory(here.resolve("testing")) ? here : here.resolve("../..");
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(root)) {
+        try (Stream<Path> modules = Files.walk(root, 2)) {
             for (Path module : modules.toList()) {
                 Path java = module.resolve("src/main/java");
                 if (!Files.isDirectory(java) || NOT_SIMULATED.stream().anyMatch(module::endsWith)) continue;

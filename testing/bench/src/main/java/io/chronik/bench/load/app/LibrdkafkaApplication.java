@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Runs `bench/librdkafka/producer.py` on an empty topic, with a Java consumer attached, and tracks the gaps between
+/// Runs `testing/bench/librdkafka/producer.py` on an empty topic, with a Java consumer attached, and tracks the gaps
+/// between
 /// the acknowledgements of each partition. Python's monotonic clock is that of [System#nanoTime()].
 public final class LibrdkafkaApplication implements AutoCloseable {
     private final Process producer;
@@ -38,7 +39,7 @@ public final class LibrdkafkaApplication implements AutoCloseable {
     }
 
     private static Process startProducer(Target target, String topic, int partitions) {
-        Path script = Path.of(System.getProperty("bench.home", "."), "bench/librdkafka/producer.py");
+        Path script = Path.of(System.getProperty("bench.home", "."), "testing/bench/librdkafka/producer.py");
         String python = System.getProperty("bench.python", "python3");
         try {
             return new ProcessBuilder(python, script.toString(), target.bootstrap(), topic, String.valueOf(partitions))
