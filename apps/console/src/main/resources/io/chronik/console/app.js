@@ -8,16 +8,18 @@ import { go, href, usePlace } from "./place.js";
 import pages from "./registered-pages.js";
 import { tags, useLayoutEffect, useState, view } from "./view.js";
 
-const { h1, header, main, span } = tags;
+const { div, h1, header, main, span } = tags;
 
 // The node generates registered-pages.js from the pages that features list in their jars (PageRegistry.java). Each has:
 //   path    the first segment of its URL
 //   title   its entry in the navigation
 //   key     its shortcut, typed after "g"
+//   group   the heading above its entry
 //   order   its position in the navigation
 //   list    the view at #/PATH
 //   detail  optionally, the view at #/PATH/NAME and #/PATH/NAME/TAB
 const SECTIONS = pages.toSorted((one, other) => one.order - other.order);
+const GROUPS = [...new Set(SECTIONS.map((each) => each.group))];
 const DARK_SYSTEM = matchMedia("(prefers-color-scheme: dark)");
 const THEME = "chronik-theme";
 const ANONYMOUS = "chronik-anonymous";
@@ -89,10 +91,15 @@ const Frame = view(() => {
     header(
       { class: "top" },
       span({ class: "brand" }, "Chronik"),
-      Tabs(
-        "Sections",
-        SECTIONS.map((each) => [each.title, href([each.path])]),
-        href([first]),
+      div(
+        { class: "sections" },
+        GROUPS.map((group) =>
+          Tabs(
+            group ?? "More",
+            SECTIONS.filter((each) => each.group === group).map((each) => [each.title, href([each.path])]),
+            href([first]),
+          ),
+        ),
       ),
       session.data && CurrentUser(session.data),
       useTheme(),

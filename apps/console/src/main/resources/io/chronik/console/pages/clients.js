@@ -72,4 +72,12 @@ const Clients = view(({ query }) => {
   );
 });
 
-export default { path: "clients", title: "Clients", key: "c", order: 33, list: Clients, detail: Client };
+export default {
+  path: "clients",
+  title: "Clients",
+  key: "c",
+  group: "Applications",
+  order: 33,
+  list: Clients,
+  detail: Client,
+};

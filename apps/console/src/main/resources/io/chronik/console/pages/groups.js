@@ -53,4 +53,12 @@ const AnyGroup = view((page) =>
   ),
 );
 
-export default { path: "groups", title: "Groups", key: "g", order: 30, list: Groups, detail: AnyGroup };
+export default {
+  path: "groups",
+  title: "Groups",
+  key: "g",
+  group: "Applications",
+  order: 30,
+  list: Groups,
+  detail: AnyGroup,
+};

@@ -39,4 +39,4 @@ const Links = view(({ query, session }) =>
   ),
 );
 
-export default { path: "links", title: "Links", key: "l", order: 55, list: Links, detail: Link };
+export default { path: "links", title: "Links", key: "l", group: "Cluster", order: 55, list: Links, detail: Link };

@@ -63,4 +63,4 @@ const Nodes = view(({ query, session }) =>
   ),
 );
 
-export default { path: "nodes", title: "Nodes", key: "n", order: 40, list: Nodes };
+export default { path: "nodes", title: "Nodes", key: "n", group: "Cluster", order: 40, list: Nodes };

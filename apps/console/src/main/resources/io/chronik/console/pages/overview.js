@@ -71,4 +71,4 @@ const Overview = view(({ query, session }) => {
   );
 });
 
-export default { path: "", title: "Overview", key: "o", order: 10, list: Overview };
+export default { path: "", title: "Overview", key: "o", group: "Cluster", order: 10, list: Overview };

@@ -74,4 +74,12 @@ const Schemas = view(({ query, session }) => {
   );
 });
 
-export default { path: "schemas", title: "Schemas", key: "r", order: 35, list: Schemas, detail: Subject };
+export default {
+  path: "schemas",
+  title: "Schemas",
+  key: "r",
+  group: "Data",
+  order: 35,
+  list: Schemas,
+  detail: Subject,
+};

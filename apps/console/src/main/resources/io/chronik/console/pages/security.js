@@ -153,4 +153,4 @@ const Security = view(({ query, session }) => {
   );
 });
 
-export default { path: "security", title: "Security", key: "s", order: 60, list: Security };
+export default { path: "security", title: "Security", key: "s", group: "Cluster", order: 60, list: Security };

@@ -174,4 +174,4 @@ const SqlPage = view(({ query, session }) => {
   );
 });
 
-export default { path: "sql", title: "SQL", key: "q", order: 25, list: SqlPage };
+export default { path: "sql", title: "SQL", key: "q", group: "Data", order: 25, list: SqlPage };

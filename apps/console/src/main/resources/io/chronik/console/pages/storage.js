@@ -123,4 +123,4 @@ const StoragePage = view(({ query }) =>
   ),
 );
 
-export default { path: "storage", title: "Storage", key: "b", order: 57, list: StoragePage };
+export default { path: "storage", title: "Storage", key: "b", group: "Cluster", order: 57, list: StoragePage };

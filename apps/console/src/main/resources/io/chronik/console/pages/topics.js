@@ -84,4 +84,4 @@ const Topics = view(({ query, session }) => {
   );
 });
 
-export default { path: "topics", title: "Topics", key: "t", order: 20, list: Topics, detail: Topic };
+export default { path: "topics", title: "Topics", key: "t", group: "Data", order: 20, list: Topics, detail: Topic };

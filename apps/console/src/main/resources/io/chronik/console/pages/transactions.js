@@ -59,4 +59,11 @@ const Transactions = view(({ query, session }) =>
   ),
 );
 
-export default { path: "transactions", title: "Transactions", key: "x", order: 50, list: Transactions };
+export default {
+  path: "transactions",
+  title: "Transactions",
+  key: "x",
+  group: "Applications",
+  order: 50,
+  list: Transactions,
+};

@@ -94,4 +94,4 @@ const Trash = view(({ query, session }) => {
   );
 });
 
-export default { path: "trash", title: "Trash", key: "d", order: 65, list: Trash };
+export default { path: "trash", title: "Trash", key: "d", group: "Data", order: 65, list: Trash };
