@@ -23,6 +23,7 @@
     <module>core/metadata</module>
     <module>core/coordinators</module>
     <module>libs/schemas</module>
+    <module>libs/protocol</module>
     <module>libs/admin</module>
     <module>libs/objectstore</module>
     <module>node/host</module>
@@ -129,6 +130,7 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>

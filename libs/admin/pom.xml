@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-schemas</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-host</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><type>test-jar</type><scope>test</scope></dependency>

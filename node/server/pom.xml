@@ -16,7 +16,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-http</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-partitions</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

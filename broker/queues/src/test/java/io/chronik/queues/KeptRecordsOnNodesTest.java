@@ -11,10 +11,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.admin.record.BatchPieces;
-import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.trash.TrashClient;
 import io.chronik.admin.trash.TrashRequest;

@@ -1,9 +1,9 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.admin.balancing.ReplicationOffer;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.admin.balancing.ReplicationOffer;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.cli.client.ClientCommand;
 import java.util.ArrayList;

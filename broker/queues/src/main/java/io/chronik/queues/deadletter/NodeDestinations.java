@@ -1,6 +1,6 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;

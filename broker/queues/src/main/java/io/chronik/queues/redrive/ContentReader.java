@@ -1,6 +1,6 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.base.Lane;
 import io.chronik.queues.deadletter.Selection;
 import io.chronik.server.api.ErrorMapping;

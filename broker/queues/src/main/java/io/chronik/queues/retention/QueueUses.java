@@ -1,6 +1,6 @@
 package io.chronik.queues.retention;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.share.DelaySettings;
 import io.chronik.queues.deadletter.Destination;

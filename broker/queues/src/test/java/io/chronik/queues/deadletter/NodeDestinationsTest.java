@@ -2,7 +2,7 @@ package io.chronik.queues.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;

@@ -4,8 +4,8 @@ import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.BatchPieces;
-import io.chronik.admin.redrive.DeadLetter;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.queues.partition.DeadLetterRange;

@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.queues.partition.Acknowledgement;

@@ -3,6 +3,7 @@ package io.chronik.tiers.restore;
 import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaTopicFormat;
 import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.Importer;
@@ -13,7 +14,6 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.impersonation.Impersonation;
 import io.chronik.server.impersonation.InternalClient;
-import io.chronik.server.recovery.InternalFormats;
 import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
@@ -68,7 +68,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader) {
             }
             return true;
         });
-        return RestoreRepair.format(InternalFormats.SchemaVersions.class).versions(state);
+        return RestoreRepair.format(SchemaTopicFormat.class).versions(state);
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {

@@ -1,6 +1,7 @@
 package io.chronik.admin.redrive;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.redrive.RedriveCounts.Kind;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.PartitionSource;
 import java.util.HashMap;

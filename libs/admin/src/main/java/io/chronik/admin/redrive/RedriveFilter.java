@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.StartPoint;
+import io.chronik.admin.deadletter.DeadLetter;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;

@@ -1,12 +1,13 @@
 package io.chronik.admin.schema;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.HttpStatus;
 import io.chronik.admin.JsonObject;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.Optional;
 
 /// An error response of a registry. It is the cause of the [Failure] that [RegistryClient] throws.
-public final class RegistryError extends RuntimeException {
+public final class RegistryError extends RuntimeException implements HttpStatus {
     private static final long serialVersionUID = 1;
 
     private final int status;
@@ -49,7 +50,7 @@ public final class RegistryError extends RuntimeException {
         }
     }
 
-    /// The HTTP status.
+    @Override
     public int status() {
         return status;
     }

@@ -1,7 +1,7 @@
 package io.chronik.server.http;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.schema.RegistryError;
+import io.chronik.admin.HttpStatus;
 import io.chronik.server.http.protocol.HttpError;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -20,10 +20,10 @@ final class KafkaErrorStatus {
     /// A failure without a Kafka error is the client's mistake.
     static HttpError of(Failure failure) {
         Throwable cause = failure;
-        while (cause != null && !(cause instanceof ApiException || cause instanceof RegistryError))
+        while (cause != null && !(cause instanceof ApiException || cause instanceof HttpStatus))
             cause = cause.getCause();
         int status = switch (cause) {
-            case RegistryError error -> error.status() >= 500 ? 503 : error.status();
+            case HttpStatus error -> error.status() >= 500 ? 503 : error.status();
             case AuthorizationException _ -> 403;
             case UnknownTopicOrPartitionException _, GroupIdNotFoundException _, TransactionalIdNotFoundException _ ->
                 404;

@@ -1,7 +1,7 @@
 package io.chronik.server.history;
 
 import io.chronik.admin.ChronikTaggedField;
-import io.chronik.admin.cluster.StatsSample;
+import io.chronik.admin.stats.StatsSample;
 import io.chronik.log.LogStore;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ApiHandler;

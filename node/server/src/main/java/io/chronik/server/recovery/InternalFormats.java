@@ -1,6 +1,5 @@
 package io.chronik.server.recovery;
 
-import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.metadata.controller.recovery.TransactionOutcomes;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -66,11 +65,5 @@ public record InternalFormats(
     public interface SchemaIds {
         /// The records that make each context skip `count` ids, given the newest value of every key.
         List<SimpleRecord> skip(Map<ByteBuffer, ByteBuffer> state, int count);
-    }
-
-    /// The schema registry's topic, for the restore of a single topic.
-    public interface SchemaVersions {
-        /// The versions of all subjects, given the newest value of every key.
-        List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state);
     }
 }

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.schema.SchemaDefinition;
+import io.chronik.admin.schema.SchemaTopicFormat;
 import io.chronik.admin.schema.SchemaVersion;
-import io.chronik.server.recovery.InternalFormats;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 
 /// The versions in the registry's topic, for the restore of a topic from a backup.
-public final class StoredSchemaVersions implements InternalFormats.SchemaVersions {
+public final class StoredSchemaVersions implements SchemaTopicFormat {
     @Override
     public List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state) {
         Map<SchemaId, Schema> schemas = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.chronik.server.api.configs;
 
-import io.chronik.admin.redrive.DeadLetter;
+import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.server.authorization.Caller;

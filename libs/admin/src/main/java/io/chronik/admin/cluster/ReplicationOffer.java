@@ -1,7 +1,5 @@
-package io.chronik.admin.balancing;
+package io.chronik.admin.cluster;
 
-import io.chronik.admin.cluster.ClusterNodes;
-import io.chronik.admin.cluster.PartitionHealth;
 import java.util.List;
 import java.util.Optional;
 

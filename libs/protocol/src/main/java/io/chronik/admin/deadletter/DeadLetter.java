@@ -1,4 +1,4 @@
-package io.chronik.admin.redrive;
+package io.chronik.admin.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.chronik.admin.cluster;
+package io.chronik.admin.stats;
 
 import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.NodeClient;
