@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -47,7 +48,7 @@ class PromotedQueueTest {
     }
 
     @Test
-    void delayedJobsAreHeldWithoutTheLinkAndWithoutAGroupUntilOneTakesOver(@TempDir Path directory) {
+    void delayedJobsAreHeldWithoutTheLinkAndWithoutAGroup(@TempDir Path directory) {
         try (LocalNode source = new LocalNode(directory.resolve("source"));
                 LocalNode target = new LocalNode(directory.resolve("target"))) {
             // Given
@@ -64,9 +65,6 @@ class PromotedQueueTest {
             // Then
             assertHeld(target, "jobs");
             assertHeld(target, "mails");
-            target.output("group config workers -c chronik.share.delay.enable=true");
-            reset(target, "jobs", 1);
-            eventually(() -> assertThat(target.read("jobs")).isEmpty());
         }
     }
 
@@ -151,15 +149,57 @@ class PromotedQueueTest {
         try (LocalNode node = new LocalNode(directory)) {
             node.createTopic("mails", Map.of());
             sendJob(node, "mails", "send-at");
-            long sinceMs = System.currentTimeMillis() - Duration.ofDays(8).toMillis();
-            node.commit(new Command.AwaitGroups(
-                    node.image().topic("mails").orElseThrow().id(), new AwaitedGroups(sinceMs, List.of("send-at"))));
+            awaitGroups(node, "mails", "send-at", Duration.ofDays(8));
 
             node.output("topic alter mails -c retention.ms=1");
 
             eventually(() -> assertThat(node.read("mails")).isEmpty());
             assertThat(node.findings()).anyMatch(finding -> finding.matches(".*mails-0.*awaited groups.*yielded.*"));
         }
+    }
+
+    @Test
+    void aGroupThatStartsAtTheEndReleasesOnlyTheJobsThatAreDue(@TempDir Path directory) {
+        try (LocalNode node = new LocalNode(directory)) {
+            // Given
+            node.createTopic("jobs", Map.of("segment.ms", "1"));
+            sendJob(node, "jobs", "chronik.due", 200);
+            LocalNode.between();
+            LocalNode.between();
+            sendJob(node, "jobs", "chronik.due");
+            awaitGroups(node, "jobs", "chronik.due", Duration.ZERO);
+
+            // When
+            node.output("group config workers -c chronik.share.delay.enable=true");
+            reset(node, "jobs", 2);
+            node.output("topic alter jobs -c retention.ms=1");
+
+            // Then
+            eventually(() -> assertThat(node.output("topic describe jobs"))
+                    .containsPattern("delayed_jobs +awaited groups +1 +[1-9]\\d* B +[1-9]"));
+            eventually(() -> assertThat(node.read("jobs")).containsExactly("1=remind"));
+        }
+    }
+
+    @Test
+    void deletingAJobThatAwaitsItsGroupIsReported(@TempDir Path directory) {
+        try (LocalNode node = new LocalNode(directory)) {
+            node.createTopic("mails", Map.of());
+            sendJob(node, "mails", "send-at");
+            awaitGroups(node, "mails", "send-at", Duration.ZERO);
+
+            await(node.admin
+                    .deleteRecords(Map.of(new TopicPartition("mails", 0), RecordsToDelete.beforeOffset(1)))
+                    .all());
+
+            eventually(() -> assertThat(node.findings()).anyMatch(finding -> finding.matches(".*mails-0.*")));
+        }
+    }
+
+    private static void awaitGroups(LocalNode node, String topic, String dueHeader, Duration age) {
+        var mark = new AwaitedGroups(System.currentTimeMillis() - age.toMillis(), List.of(dueHeader));
+        node.commit(
+                new Command.AwaitGroups(node.image().topic(topic).orElseThrow().id(), mark));
     }
 
     private static void createQueue(LocalNode node, String topic, String dueHeader) {
@@ -177,11 +217,13 @@ class PromotedQueueTest {
     }
 
     private static void sendJob(LocalNode node, String topic, String dueHeader) {
-        var job = new ProducerRecord<String, String>(topic, "remind");
-        job.headers()
-                .add(
-                        dueHeader,
-                        Long.toString(System.currentTimeMillis() + 3_600_000).getBytes(UTF_8));
+        sendJob(node, topic, dueHeader, 3_600_000);
+    }
+
+    private static void sendJob(LocalNode node, String topic, String dueHeader, long delayMs) {
+        long nowMs = System.currentTimeMillis();
+        var job = new ProducerRecord<String, String>(topic, 0, nowMs, null, "remind");
+        job.headers().add(dueHeader, Long.toString(nowMs + delayMs).getBytes(UTF_8));
         await(node.producer(Map.of()).send(job));
     }
 

@@ -52,6 +52,24 @@ sealed interface KeepRule {
         }
     }
 
+    /// Those of the `delayed` jobs that are not due yet.
+    record NotDue(Delayed delayed) implements KeepRule {
+        @Override
+        public long fromOffset() {
+            return delayed.fromOffset();
+        }
+
+        @Override
+        public List<String> dueHeaders() {
+            return delayed.dueHeaders();
+        }
+
+        @Override
+        public Optional<Hold> holdOf(Record record) {
+            return delayed.holdOf(record).filter(hold -> hold.untilMs() - StoredJobs.GRACE_MS > delayed.nowMs);
+        }
+    }
+
     /// Holds a dead letter for `retentionMs` from its failure. Its timestamp is the original's, and may be older
     /// than that from the start. A failure far in the future is made up, and would keep the log for ever.
     record RecentLetters(long fromOffset, long retentionMs, long nowMs) implements KeepRule {

@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.share.SharePartitionKey;
@@ -34,7 +35,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 public final class QueueHolds implements HoldSource {
     public static final String NAME = "share groups";
 
-    /// The holder of the jobs whose groups have no settings here yet.
+    /// The holder of the jobs whose groups may not be here yet.
     private static final String AWAITED = "awaited groups";
 
     /// Each has the states of its groups in memory.
@@ -100,14 +101,19 @@ public final class QueueHolds implements HoldSource {
     @Override
     public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
         List<QueueUses.Group> groups = ports.uses.get().delayGroups();
-        if (groups.isEmpty()
+        List<String> awaitedHeaders = awaitedHeaders(partition.id());
+        if ((groups.isEmpty() && awaitedHeaders.isEmpty())
                 || !partition.view().leading()
                 || InternalTopics.contains(partition.id().topic()))
             return HoldSource.super.beforeRemoval(partition, endOffset, cause);
-        List<CompletableFuture<KeepRule.Delayed>> rules = groups.stream()
-                .map(group -> peek(group, partition.id(), endOffset)
-                        .exceptionally(_ -> new StateStore.Peek.StartOnly(0))
-                        .thenApply(peek -> ruleOf(group, peek)))
+        List<CompletableFuture<KeepRule.Delayed>> rules = Stream.concat(
+                        groups.stream()
+                                .map(group -> peek(group, partition.id(), endOffset)
+                                        .exceptionally(_ -> new StateStore.Peek.StartOnly(0))
+                                        .thenApply(peek -> ruleOf(group, peek))),
+                        awaitedHeaders.stream()
+                                .map(header -> CompletableFuture.completedFuture(
+                                        unread(AWAITED, header, ports.clock.retentionNowMs()))))
                 .toList();
         return CompletableFuture.allOf(rules.toArray(CompletableFuture[]::new))
                 .thenCompose(_ -> removed.watch(
@@ -125,11 +131,17 @@ public final class QueueHolds implements HoldSource {
         if (ports.image.get().tiers().restores().isUnfinished())
             return CompletableFuture.completedFuture(List.of(Hold.unknown(NAME)));
         QueueUses uses = ports.uses.get();
-        List<String> unclaimed = unclaimedHeaders(search.partition.id(), uses);
-        if (uses.isEmpty() && unclaimed.isEmpty()) return NOTHING_HELD;
+        List<String> awaitedHeaders = awaitedHeaders(search.partition.id());
+        if (uses.isEmpty() && awaitedHeaders.isEmpty()) return NOTHING_HELD;
         return turns.run(() -> {
             List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
-            for (String header : unclaimed) parts.add(awaitedJobs(search, AWAITED, header));
+            for (String header : awaitedHeaders) {
+                // A group here may have finished the jobs that are due, but it can only have skipped the others.
+                boolean isRead = uses.groups().stream()
+                        .anyMatch(group -> group.dueHeader().equals(header));
+                KeepRule.Delayed all = unread(AWAITED, header, search.nowMs);
+                parts.add(whileAwaited(search, isRead ? new KeepRule.NotDue(all) : all));
+            }
             for (QueueUses.Group group : uses.groups())
                 parts.add(stored(group, search.partition.id(), search.wanted.endOffset())
                         .thenCompose(peek -> ofGroup(search, group, peek)));
@@ -144,25 +156,23 @@ public final class QueueHolds implements HoldSource {
         });
     }
 
-    /// The due headers of the topic's awaited groups that no group here reads. One that does holds the jobs itself.
-    private List<String> unclaimedHeaders(TopicIdPartition id, QueueUses uses) {
-        return awaited(id).stream()
-                .flatMap(groups -> groups.dueHeaders().stream())
-                .filter(header -> uses.groups().stream()
-                        .noneMatch(group -> group.dueHeader().equals(header)))
-                .toList();
+    private List<String> awaitedHeaders(TopicIdPartition id) {
+        return awaited(id).map(AwaitedGroups::dueHeaders).orElse(List.of());
+    }
+
+    private static KeepRule.Delayed unread(String holder, String header, long nowMs) {
+        return new KeepRule.Delayed(new StoredJobs(holder, StoredState.startingAt(0)), header, nowMs);
     }
 
     private Optional<AwaitedGroups> awaited(TopicIdPartition id) {
         return GroupWaits.current(ports.image.get(), id.topicId(), ports.clock.retentionNowMs());
     }
 
-    /// The delayed jobs of a group that has no state for the topic, as long as the topic awaits its groups.
-    private CompletableFuture<List<Hold>> awaitedJobs(Search search, String holder, String header) {
+    /// The holds of `rule` for as long as the topic awaits its groups.
+    private CompletableFuture<List<Hold>> whileAwaited(Search search, KeepRule rule) {
         AwaitedGroups mark = awaited(search.partition.id()).orElse(null);
         if (mark == null) return NOTHING_HELD;
-        StoredJobs unread = new StoredJobs(holder, StoredState.startingAt(0));
-        return scan(search, new KeepRule.Delayed(unread, header, search.nowMs))
+        return scan(search, rule)
                 .thenApply(holds -> holds.stream()
                         .map(hold -> hold.until(Math.min(hold.untilMs(), mark.endMs())))
                         .toList());
@@ -201,7 +211,7 @@ public final class QueueHolds implements HoldSource {
 
     private CompletableFuture<List<Hold>> ofGroup(Search search, QueueUses.Group group, StateStore.Peek peek) {
         return switch (peek) {
-            case StateStore.Peek.Absent _ -> awaitedJobs(search, group.id(), group.dueHeader());
+            case StateStore.Peek.Absent _ -> whileAwaited(search, unread(group.id(), group.dueHeader(), search.nowMs));
             case StateStore.Peek.StartOnly(long startOffset) ->
                 CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.UNKNOWN, NAME, Math.max(0, startOffset))));
             case StateStore.Peek.Found _ -> {
