@@ -148,10 +148,20 @@ final class SegmentScan {
         while (next >= 0) {
             int end = runEnd(next);
             int later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1);
-            if (later < 0) return isUnconfirmed(next, end) ? -1 : next;
+            if (later < 0) return isUnconfirmed(next, end) ? -1 : withoutMisplaced(next);
             next = later;
         }
         return next;
+    }
+
+    /// Steps over the batch at `at` if the two after it show that its base offset is too low.
+    private int withoutMisplaced(int at) throws IOException {
+        if (rules.compacted || !scanner.headerAt(at)) return at;
+        long nextOffset = scanner.nextOffset();
+        int second = at + scanner.sizeBytes();
+        if (!continuesAt(second) || scanner.baseOffset() <= nextOffset) return at;
+        nextOffset = scanner.nextOffset();
+        return continuesAt(second + scanner.sizeBytes()) && scanner.baseOffset() == nextOffset ? second : at;
     }
 
     /// Nothing confirms the base offset of a single batch between invalid regions. It counts as damaged, unless that

@@ -608,6 +608,25 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aFlippedBaseOffsetBehindDamageDoesNotTakeThePlaceOfTheDamagedBatch() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        Replica peer = new Replica(PLAIN);
+        for (int i = 0; i < 6; i++) for (Replica each : List.of(own, peer)) each.append(batch(i));
+        TestLogs.sync(own.log);
+
+        // When offset 6 becomes 4
+        own.flipAt(4);
+        own.disk.corrupt(own.logs.segment(0), 3 * batch(0).sizeInBytes() + 7, 2);
+        own.restart();
+
+        // Then
+        own.assertServesOnly(peer);
+        own.repairFrom(peer, NOW_MS);
+        assertThat(own.values()).isEqualTo(peer.values());
+    }
+
+    @Test
     void damageThatOnlyAnIndexHasMissedErasesNoProducer() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
