@@ -150,7 +150,7 @@ public final class Partition {
     public void assignRemote(RemotePart next) {
         if (replica.isClosed() || next.version() <= replica.remote().version()) return;
         try {
-            if (!next.isServed()) replica.adoptRemoteStart();
+            if (!next.isServed()) replica.adoptStartOf(next);
         } catch (LogFailure failure) {
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)

@@ -98,7 +98,14 @@ final class ReplicaState {
 
     /// Lets the local log follow the start offset in the metadata, as far as it is committed here.
     void adoptRemoteStart() {
-        if (remote.isServed()) log.advanceStartOffset(Math.min(remote.startOffset(), highWatermark));
+        adoptStartOf(remote);
+    }
+
+    /// The same for the copy that is about to replace a served one. The end of tiering can delete uploaded records.
+    void adoptStartOf(RemotePart next) {
+        if (!remote.isServed()) return;
+        long startOffset = Math.max(remote.startOffset(), Math.min(next.startOffset(), remote.endOffset()));
+        log.advanceStartOffset(Math.min(startOffset, highWatermark));
     }
 
     /// How far the local log may be deleted. The producers of unseen batches can still retry them as long as the

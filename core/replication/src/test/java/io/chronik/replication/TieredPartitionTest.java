@@ -117,6 +117,17 @@ class TieredPartitionTest extends OneReplica {
         assertThat(tiered.view().startOffset()).isEqualTo(2);
     }
 
+    /// Otherwise a follower that still has them would dispute their deletion, and bring them back as a leader.
+    @Test
+    void recordsThatTheEndOfTieringDeletesAreDeletedOnEveryReplica() {
+        leadWithRecords(5);
+        tiered.assignRemote(served(0, 3, 1));
+
+        tiered.assignRemote(new RemotePart(9, false, false, 4, 4, -1, -1, List.of(), false, PartitionView::log));
+
+        assertThat(tiered.view().startOffset()).isEqualTo(3);
+    }
+
     @Test
     void anOlderRemotePartIsIgnored() {
         RemotePart older = served(0, 0, -1);
