@@ -32,7 +32,11 @@ public final class BatchRecords {
                 while (piece.hasRemaining()) if (!visitor.test(read(piece, batch))) return false;
             }
             return true;
-        } catch (IOException | KafkaException | IllegalArgumentException | BufferUnderflowException e) {
+        } catch (IOException
+                | KafkaException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException
+                | BufferUnderflowException e) {
             throw new CorruptRecordException("the batch at offset " + batch.baseOffset() + " is corrupt", e);
         }
     }
