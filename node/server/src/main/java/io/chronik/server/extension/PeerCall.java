@@ -29,11 +29,14 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// internal listener, so the sender must have authorized the client that it acts for. Stateless.
 public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purpose, int timeoutMs) {
 
+    /// A larger response is not decoded on the event loop that receives it.
+    private static final int MAX_INLINE_BYTES = 4 << 10;
+
     /// @param missingNodes those that are fenced, did not respond, or responded with an error
     public record Responses<A>(SortedMap<Integer, A> byNode, List<Integer> missingNodes) {}
 
     /// Fails with the node's error, or with one that [#isSilence] recognizes. The node may have executed a request
-    /// that fails.
+    /// that fails. It may complete on an event loop.
     public CompletableFuture<A> send(PeerNetwork peers, int nodeId, Q request) {
         return send(peers.to(nodeId, purpose), nodeId, request);
     }
@@ -94,18 +97,15 @@ public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purp
         request.reply(new DescribeClusterResponse(response));
     }
 
-    /// A response can be large, so it is not decoded on the event loop that receives it.
     private CompletableFuture<A> send(PeerConnection peer, int nodeId, Q request) {
         return peer.send(new DescribeClusterRequest.Builder(extension.request(request)), timeoutMs)
-                .thenApplyAsync(
-                        response -> {
-                            response.release().run();
-                            return decode(
-                                    (DescribeClusterResponseData)
-                                            response.body().data(),
-                                    nodeId);
-                        },
-                        Thread::startVirtualThread)
+                .thenCompose(response -> {
+                    response.release().run();
+                    var carrier = (DescribeClusterResponseData) response.body().data();
+                    return carrier.unknownTaggedFields().stream().anyMatch(field -> field.size() > MAX_INLINE_BYTES)
+                            ? CompletableFuture.supplyAsync(() -> decode(carrier, nodeId), Thread::startVirtualThread)
+                            : CompletableFuture.completedFuture(decode(carrier, nodeId));
+                })
                 .toCompletableFuture();
     }
 
