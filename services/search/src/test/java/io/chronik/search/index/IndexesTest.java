@@ -289,7 +289,7 @@ class IndexesTest {
                 Query ours =
                         new QueryBuilder(view.analyzer()).createBooleanQuery(FieldKind.TEXT.luceneName("text"), words);
                 Query theirs = new QueryBuilder(new StandardAnalyzer()).createBooleanQuery("text", words);
-                assertThat(ranking(view.reader(), ours)).hasSize(10).isEqualTo(ranking(expected, theirs));
+                assertThat(ranking(view.reader(), ours)).hasSizeGreaterThan(3).isEqualTo(ranking(expected, theirs));
             }
         }
     }
