@@ -1,8 +1,8 @@
 package io.chronik.base;
 
 /// A token bucket for bytes, in which `Long.MAX_VALUE` bytes per second mean no limit. A caller may take more than is
-/// available, because the size
-/// of a fetch is not known in advance. The bucket is then empty until the debt is repaid. Not thread-safe.
+/// available, because the size of a fetch is not known in advance. The bucket is then empty until the debt is repaid.
+/// Not thread-safe.
 public final class ByteRateLimiter {
     private static final double MS_PER_SECOND = 1_000;
 

@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Estimates of the heap that the parts of a group take: in Kafka's coordinator, in the [GroupLedger], and while
 /// monitoring looks at them. They are rounded up from what `testing/integration-tests/limits.sh` measures. A character
-/// counts
-/// as two bytes, which it takes in a string that is not Latin-1.
+/// counts as two bytes, which it takes in a string that is not Latin-1.
 final class GroupCosts {
     private static final long GROUP_BYTES = 2_000;
     /// What a group of the consumer protocol (KIP-848) takes in addition.

@@ -21,10 +21,9 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// Estimates of the heap that each part of the metadata takes on a node, with everything that the node derives from
-/// it. They are rounded up from what `testing/integration-tests/limits.sh` measures. A character counts as two bytes,
-/// which it
-/// takes in a string that is not Latin-1.
+/// Estimates of the heap that each part of the metadata takes on a node, with everything that the node derives from it.
+/// They are rounded up from what `testing/integration-tests/limits.sh` measures. A character counts as two bytes, which
+/// it takes in a string that is not Latin-1.
 public final class MetadataCosts {
     /// The kinds that are metadata, and so the controller's to admit.
     public static final Set<MemoryKind> KINDS =

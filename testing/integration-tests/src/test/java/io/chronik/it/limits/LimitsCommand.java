@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 /// `testing/integration-tests/limits.sh`: fills a node with a small heap until it rejects, and checks that it lives,
-/// serves and
-/// restarts. Prints the estimated and the measured heap of what was created, from which the estimates are derived.
+/// serves and restarts. Prints the estimated and the measured heap of what was created, from which the estimates are
+/// derived.
 public final class LimitsCommand {
     private static final String HEAP = System.getProperty("it.heap", "256m");
     private static final double MIB = 1 << 20;

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every limit is wired up, with settings so low that each is reached at once. `testing/integration-tests/limits.sh`
-/// does the
-/// same with the default settings.
+/// does the same with the default settings.
 @Tag("node")
 class MemoryLimitsTest {
     private static final Map<Flood, Double> PERCENT = new EnumMap<>(Map.of(

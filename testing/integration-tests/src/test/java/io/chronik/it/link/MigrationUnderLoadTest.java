@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `testing/integration-tests/ecosystem.sh migration`: three Kafka brokers move to three nodes under load, while
-/// brokers and
-/// nodes are killed. A consumer group and an exactly-once Streams application move with them.
+/// brokers and nodes are killed. A consumer group and an exactly-once Streams application move with them.
 ///
 /// `-Dit.kills=N` sets how many of each side are killed in turn.
 @Tag("ecosystem")

@@ -32,10 +32,9 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// `testing/integration-tests/upgrade.sh`: takes a secured cluster of an earlier release to this build, back, and
-/// forward
-/// again under load, then finalizes. Node 2 is always killed instead of stopped, so that each build also recovers
-/// what the other has left in a crash. If both builds have the same metadata version, there is nothing to finalize, and
-/// each build must read the other's schemas, queue and trash.
+/// forward again under load, then finalizes. Node 2 is always killed instead of stopped, so that each build also
+/// recovers what the other has left in a crash. If both builds have the same metadata version, there is nothing to
+/// finalize, and each build must read the other's schemas, queue and trash.
 public final class RollingUpgradeCommand {
     private static final String PASSWORD = "a password of the shop";
     private static final String CONSUME_AS_QUEUE = "consume shop-input --share -g shop-queue -n 1";

@@ -14,8 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /// Rewrites the responses in the scripts with those of a running Kafka. `testing/integration-tests/requests.sh` starts
-/// it with
-/// the two ports, the directory of the scripts, and optionally the names of the scripts to record.
+/// it with the two ports, the directory of the scripts, and optionally the names of the scripts to record.
 final class RecordCommand {
     /// Kafka shows the effect of these requests only some time after its response.
     private static final Pattern ASYNCHRONOUS = Pattern.compile(

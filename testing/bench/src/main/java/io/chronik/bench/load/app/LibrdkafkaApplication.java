@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Runs `testing/bench/librdkafka/producer.py` on an empty topic, with a Java consumer attached, and tracks the gaps
-/// between
-/// the acknowledgements of each partition. Python's monotonic clock is that of [System#nanoTime()].
+/// between the acknowledgements of each partition. Python's monotonic clock is that of [System#nanoTime()].
 public final class LibrdkafkaApplication implements AutoCloseable {
     private final Process producer;
     private final Thread reader;
