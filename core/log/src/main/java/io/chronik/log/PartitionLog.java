@@ -128,6 +128,9 @@ public interface PartitionLog extends AutoCloseable {
     /// opening, if another replica can supply the batch.
     void doubtUnconfirmedEnd();
 
+    /// If the log is durable and its last batch follows a gap, writes a checkpoint that confirms the gap. Blocks then.
+    void confirmEnd();
+
     /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
     /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
     long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs);

@@ -88,6 +88,7 @@ final class SegmentedLog implements PartitionLog {
     private LogSettings settings;
     private boolean mirror;
     private @Nullable Uploaded uploaded;
+    private boolean endsAfterGap;
     private long writtenBytes;
     private long lastAppendMs;
     private TimeOrder timeOrder = TimeOrder.UNKNOWN;
@@ -294,6 +295,7 @@ final class SegmentedLog implements PartitionLog {
             RecentBatches.shorten(segment.file().recent());
         }
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
+            endsAfterGap = BatchHeader.baseOffset(batches, at) != extent.end();
             extent.onAppended(batches, at);
             producers.onAppended(batches, at, nowMs);
             segment.onWritten(batches, at, indexIntervalBytes, nowMs);
@@ -416,6 +418,18 @@ final class SegmentedLog implements PartitionLog {
         if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != extent.end()) return;
         context.damage().report(unconfirmed.get());
         context.damage().afterProducerReplay(0);
+    }
+
+    @Override
+    public void confirmEnd() {
+        if (!endsAfterGap || failed != null || synced.endOffset() < extent.end()) return;
+        endsAfterGap = false;
+        checkpoints.writeNow(image());
+        try {
+            context.directory().sync();
+        } catch (IOException e) {
+            context.services().reportFsyncFailure(e);
+        }
     }
 
     @Override

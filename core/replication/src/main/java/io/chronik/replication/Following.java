@@ -96,6 +96,8 @@ final class Following implements ReplicaRole {
         become(State.SYNCING);
         if (replica.syncIfNeeded()) return;
         LogView durable = replica.log.view();
+        // This fetch can make it a member of the ISR, whose last batch a crash must not put in doubt.
+        if (durable.endOffset() >= leaderHighWatermark) replica.log.confirmEnd();
         learnHighWatermark(durable);
         leaderStart.adopt(leaderHighWatermark > durable.endOffset());
         fetch(replica.log.view());

@@ -3,11 +3,14 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.TestSettings;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +55,29 @@ class FollowingPartitionTest extends OneReplica {
         assertThat(peers.lastPoint().fetchOffset()).isEqualTo(1);
         assertThat(peers.lastPoint().lastFetchedEpoch()).isEqualTo(1);
         assertThat(partition.view().highWatermark()).isEqualTo(1);
+    }
+
+    @Test
+    void aFollowerThatHasCaughtUpKeepsALastBatchBehindAGapAfterACrash() {
+        // Given
+        LogSettings compacted = TestSettings.compacted(2_000);
+        Partition follower = open(compacted, 1);
+        follower.assign(led(OTHER, 1, 1, OTHER));
+        for (long offset : List.of(0L, 7L)) {
+            follower.onFetched(new FetchResult.Records(
+                    peers.lastPoint().fetchId(), fetched(offset, 1, "a"), 8, LogStart.confirmed(0)));
+            syncer.runRound();
+        }
+        assertThat(peers.lastPoint().fetchOffset()).isEqualTo(8);
+
+        // When
+        disk.powerCut(new Random(1));
+        PartitionLog log = openStore().openOrCreate(follower.id(), compacted, 0);
+        log.doubtUnconfirmedEnd();
+
+        // Then
+        assertThat(log.view().damage()).isEmpty();
+        assertThat(log.view().endOffset()).isEqualTo(8);
     }
 
     @Test

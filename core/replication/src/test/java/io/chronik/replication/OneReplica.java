@@ -24,16 +24,20 @@ abstract class OneReplica {
     final RecordingPeers peers = new RecordingPeers();
     final List<AppendOutcome> answers = new ArrayList<>();
     final SimulatedDisk disk = new SimulatedDisk();
-    private final FileLogStore store = FileLogStore.open(
-            disk,
-            Path.of("/data"),
-            LogStoreOptions.defaults(),
-            cause -> {
-                throw new AssertionError(cause);
-            },
-            new OneThread(),
-            () -> 1);
+    private final FileLogStore store = openStore();
     final Partition partition = open(LogSettings.defaults(), 1);
+
+    final FileLogStore openStore() {
+        return FileLogStore.open(
+                disk,
+                Path.of("/data"),
+                LogStoreOptions.defaults(),
+                cause -> {
+                    throw new AssertionError(cause);
+                },
+                new OneThread(),
+                () -> 1);
+    }
 
     final Partition open(LogSettings settings, int minInSync) {
         var id = new TopicIdPartition(Uuid.randomUuid(), 0, "topic");

@@ -86,6 +86,13 @@ public final class CheckpointSchedule {
         writer.writeLater(generation, due);
     }
 
+    /// Writes `image`, which must be durable, on the caller's thread.
+    public void writeNow(Image image) {
+        pending = null;
+        recoveryPoint = image.checkpoint().recoveryPoint();
+        writer.writeNow(generation, image);
+    }
+
     /// Durably deletes the log's checkpoints, so that recovery cannot trust them after the truncation.
     public void beforeTruncation() throws IOException {
         pending = null;

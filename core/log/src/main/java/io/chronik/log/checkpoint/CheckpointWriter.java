@@ -76,7 +76,7 @@ public final class CheckpointWriter {
         background.execute(() -> writeNow(generation, image));
     }
 
-    private synchronized void writeNow(long generation, Image image) {
+    synchronized void writeNow(long generation, Image image) {
         if (generation >= validGeneration) write(image, Sync.BEFORE_RENAME);
     }
 
