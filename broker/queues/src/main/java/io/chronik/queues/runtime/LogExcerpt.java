@@ -26,6 +26,9 @@ final class LogExcerpt implements AutoCloseable {
     /// Large batches whose records are needed. It holds a few fetches of a consumer with default settings.
     private static final int MAX_SCANNED_BYTES = 1 << 20;
 
+    /// A slow group never gets to the rest before the excerpt is dropped.
+    private static final int MAX_VERIFIED_BYTES = 4 << 20;
+
     private static final int MAX_HEADERS = 1024;
     private static final int HEADERS_PER_BUFFER = 32;
     private static final int HEAP_BYTES_PER_BATCH = 64;
@@ -47,8 +50,18 @@ final class LogExcerpt implements AutoCloseable {
         }
 
         /// Throws `OffsetOutOfRange`, `NotLoaded`, [LogDamaged] or [LogFailure].
-        LogSlice slice() {
-            return log.read(offset, endOffset, withRecords ? Math.min(maxBytes, MAX_SCANNED_BYTES) : maxBytes, true);
+        private LogSlice slice() {
+            return log.read(offset, endOffset, usableBytes(), true);
+        }
+
+        /// A read from a file verifies all its batches, so it takes no more than one excerpt can hold.
+        private int usableBytes() {
+            int wantedBytes = withRecords ? Math.min(maxBytes, MAX_SCANNED_BYTES) : maxBytes;
+            if (wantedBytes <= MAX_COPIED_BYTES || log.isInMemory(offset)) return wantedBytes;
+            try (LogSlice first = log.read(offset, endOffset, 0, true)) {
+                if (first.sizeBytes() < SMALL_BATCH_BYTES) return MAX_COPIED_BYTES;
+                return Math.clamp((long) MAX_HEADERS * first.sizeBytes(), 0, Math.min(wantedBytes, MAX_VERIFIED_BYTES));
+            }
         }
 
         private List<AbortedTransaction> aborted(long toOffset) {
@@ -76,7 +89,6 @@ final class LogExcerpt implements AutoCloseable {
     }
 
     /// Throws like [Request#slice].
-    ///
 
     static LogExcerpt read(Request request) {
         LogSlice slice = request.slice();

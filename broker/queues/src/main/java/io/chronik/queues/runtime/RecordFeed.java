@@ -121,7 +121,7 @@ final class RecordFeed {
         long offset = partition.nextReadOffset(acquisitionOf(claim), nowMs);
         if (!source.has(offset)) return 0;
         if (offset < partition.endOffset() || source.request(offset, 0, false).needsDisk()) return minBytes;
-        try (LogSlice slice = source.request(offset, Integer.MAX_VALUE, false).slice()) {
+        try (LogSlice slice = view.log().locate(offset, config.endOffset(view), Integer.MAX_VALUE, true)) {
             return slice.sizeBytes();
         } catch (LogDamaged | LogFailure | OffsetOutOfRange | NotLoaded reportedByAcquire) {
             return minBytes;
