@@ -387,7 +387,7 @@ final class BlockCache {
         var _ = readAhead(cached, 0, cached.wantedBytes, cached.wantedBytes);
     }
 
-    /// The part stays until it may be requested again. Readers learn of damage at once, and otherwise go on waiting.
+    /// The part stays until it may be requested again. Readers go on waiting unless the damage is confirmed.
     private void onFailed(String key, Part part, Throwable failure) {
         if (part.settled) return;
         part.settled = true;
@@ -397,7 +397,7 @@ final class BlockCache {
                 : part.block().endOffset();
         deferred.add(() -> problems.onFailed(part.owner.partition, key, part.number, endOffset, failure));
         after(settings.retryMs(), () -> forget(part));
-        if (!ReadProblems.isDamage(failure)) return;
+        if (!problems.isConfirmedDamage(key, part.number, failure)) return;
         part.damage = ReadProblems.messageOf(failure);
         wake(part);
     }

@@ -83,8 +83,10 @@ final class ManifestLoads {
                 problems.onRead(key, -1);
                 onLoaded(id, load, new Listed(manifest, load.log.endOffset()));
             } else {
+                boolean isDamage = problems.isConfirmedDamage(key, -1, failure);
                 problems.onFailed(id, key, -1, load.log.endOffset(), failure);
-                onFailed(id, load, failure);
+                var _ = timers.after(settings.retryMs(), () -> end(id, load));
+                if (isDamage) onDamaged(load, failure);
             }
         });
     }
@@ -102,9 +104,7 @@ final class ManifestLoads {
         if (recent.get(id) == listed) recent.remove(id);
     }
 
-    private void onFailed(TopicIdPartition id, Load load, Throwable failure) {
-        var _ = timers.after(settings.retryMs(), () -> end(id, load));
-        if (!ReadProblems.isDamage(failure)) return;
+    private void onDamaged(Load load, Throwable failure) {
         synchronized (this) {
             load.damage = ReadProblems.messageOf(failure);
         }

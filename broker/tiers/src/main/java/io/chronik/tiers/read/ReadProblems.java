@@ -44,6 +44,14 @@ final class ReadProblems {
                 .isPresent();
     }
 
+    /// Whether readers are to be told of `failure`. A wrong checksum may come from the transfer, so it must repeat.
+    synchronized boolean isConfirmedDamage(String key, int part, Throwable failure) {
+        if (!isDamage(failure)) return false;
+        return StoreFailure.in(failure).orElseThrow().kind() == StoreFailure.Kind.NO_SUCH_OBJECT
+                || entries.containsKey(new Place(key, part))
+                || entries.size() >= MAX_COUNT;
+    }
+
     static String messageOf(Throwable failure) {
         return StoreFailure.in(failure).map(Throwable::getMessage).orElseGet(failure::toString);
     }

@@ -273,6 +273,30 @@ class RemoteReadsTest {
         assertThat(bench.reads.problems()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneCorruptDownloadOnlyDelaysItsReader(boolean ofManifest) {
+        ReadBench bench = bench(200_000);
+        TwinLogs logs = cold(bench, 0, 4, 128_000);
+        String key = ofManifest
+                ? logs.remote.manifest().orElseThrow().key()
+                : logs.manifest.segments().getFirst().key();
+        byte[] intact = requireNonNull(bench.store.objects().get(key));
+        byte[] changed = intact.clone();
+        changed[ofManifest ? changed.length - 9 : 7] ^= 1;
+        bench.store.objects().put(key, changed);
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(logs.tiered().tryRead(0, 16, 1, true)).isInstanceOf(ReadResult.Pending.class);
+            bench.round(100);
+        }
+        assertThat(bench.reads.problems()).hasSize(1);
+        bench.store.objects().put(key, intact);
+
+        assertThat(readAll(bench, logs)).isEqualTo(allOfTwin(bench, logs));
+        assertThat(bench.reads.problems()).isEmpty();
+    }
+
     @Test
     void readersWaitOutAnOutageWithoutFloodingTheStore() {
         ReadBench bench = bench(200_000);

@@ -15,7 +15,7 @@ public interface PartitionSource {
     /// What `CORRUPT_MESSAGE` means for a fetch at `offset`. Retrying does not help.
     static String lostRecords(long offset) {
         return "records at or after offset " + offset
-                + " are damaged and have no intact copy; `chronik cluster health` names them";
+                + " are damaged and have no intact copy; on a Chronik cluster, `chronik cluster health` names them";
     }
 
     /// `batches` are on the heap. Readers must skip the `aborted` transactions, and the deleted records below
