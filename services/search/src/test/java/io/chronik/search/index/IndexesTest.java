@@ -269,11 +269,10 @@ class IndexesTest {
 
     @Test
     void rankingOfRealTextEqualsPlainLucenes() throws IOException {
-        // Given the paragraphs of the project's architecture guide
+        // Given the sentences of the Apache license
         specs = List.of(text("t"));
         var plain = new ByteBuffersDirectory();
-        String[] paragraphs =
-                Files.readString(repositoryFile("ARCHITECTURE.md")).split("\\.\\s+", -1);
+        String[] paragraphs = Files.readString(repositoryFile("LICENSE")).split("[.;]\\s+", -1);
         try (var writer = new IndexWriter(plain, new IndexWriterConfig(new StandardAnalyzer()))) {
             for (String paragraph : paragraphs) {
                 topics.append("t", 0, 1, null, Json.line(Map.of("text", paragraph, "other", "log node")));
@@ -285,11 +284,11 @@ class IndexesTest {
         // Then
         try (IndexView view = indexes.open("t");
                 DirectoryReader expected = DirectoryReader.open(plain)) {
-            for (String words : List.of("the log", "leader of a partition", "Kafka client request")) {
+            for (String words : List.of("the license", "notice of a work", "any source form")) {
                 Query ours =
                         new QueryBuilder(view.analyzer()).createBooleanQuery(FieldKind.TEXT.luceneName("text"), words);
                 Query theirs = new QueryBuilder(new StandardAnalyzer()).createBooleanQuery("text", words);
-                assertThat(ranking(view.reader(), ours)).hasSizeGreaterThan(3).isEqualTo(ranking(expected, theirs));
+                assertThat(ranking(view.reader(), ours)).hasSize(10).isEqualTo(ranking(expected, theirs));
             }
         }
     }
