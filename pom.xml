@@ -26,9 +26,12 @@
     <module>libs/protocol</module>
     <module>libs/admin</module>
     <module>libs/objectstore</module>
-    <module>node/host</module>
-    <module>node/network</module>
-    <module>node/http</module>
+    <module>libs/host</module>
+    <module>libs/network</module>
+    <module>libs/http</module>
+    <module>libs/tls</module>
+    <module>libs/commands</module>
+    <module>node/api</module>
     <module>node/quorum</module>
     <module>node/partitions</module>
     <module>node/server</module>
@@ -106,6 +109,9 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-commands</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-partitions</artifactId><version>${project.version}</version></dependency>
@@ -128,8 +134,6 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -386,6 +390,35 @@
         <plugins>
           <plugin><artifactId>maven-compiler-plugin</artifactId><configuration><skipMain>true</skipMain><skip>true</skip></configuration></plugin>
           <plugin><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>service</id>
+      <activation><file><exists>src/main/resources/META-INF/services/io.chronik.api.Service</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>service</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>io.chronik:chronik-server:*:*:compile</exclude>
+                        <exclude>io.chronik:chronik-partitions:*:*:compile</exclude>
+                        <exclude>io.chronik:chronik-quorum:*:*:compile</exclude>
+                      </excludes>
+                      <message>A service uses the node only through chronik-api (ARCHITECTURE.md).</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>

@@ -30,8 +30,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-commands</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <!-- kafka-clients needs it to get OAuth tokens, but does not declare it. -->
@@ -44,12 +43,8 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>linux_amd64</classifier><scope>runtime</scope></dependency>
-    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>linux_arm64</classifier><scope>runtime</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 
   <build>

@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-host</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId></dependency>

@@ -15,7 +15,8 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-schemas</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-commands</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

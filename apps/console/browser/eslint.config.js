@@ -6,5 +6,5 @@ const libraries = { preact: "readonly", preactHooks: "readonly", uPlot: "readonl
 export default [
   js.configs.recommended,
   { languageOptions: { globals: { ...globals.browser, ...libraries } } },
-  { files: ["browser/*"], languageOptions: { globals: globals.node } },
+  { files: ["**/browser/*"], languageOptions: { globals: globals.node } },
 ];

@@ -4,6 +4,6 @@
   </appender>
   <logger name="io.chronik" level="INFO"/>
   <!-- Its tests provoke these lines, by the thousand. -->
-  <logger name="io.chronik.server.net" level="OFF"/>
+  <logger name="io.chronik.net" level="OFF"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>

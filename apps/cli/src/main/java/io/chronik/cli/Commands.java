@@ -33,8 +33,7 @@ final class Commands {
         commands.put("consume", () -> new io.chronik.cli.record.ConsumeCommand());
 
         commands = addTask(tasks, "Query and describe records");
-        commands.put("sql", () -> new io.chronik.cli.sql.SqlCommand());
-        commands.put("search", () -> new io.chronik.cli.search.SearchCommand());
+        ServiceCommands.addTo(commands);
         commands.put("schema", () -> new io.chronik.cli.schema.SchemaCommand());
 
         commands = addTask(tasks, "Manage applications");

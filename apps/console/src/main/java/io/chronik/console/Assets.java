@@ -3,12 +3,12 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.Route.BodyType;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.Route.BodyType;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

@@ -1,15 +1,15 @@
 package io.chronik.console;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Route;
+import io.chronik.http.Route.BodyType;
+import io.chronik.http.Router;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.Route.BodyType;
-import io.chronik.server.http.Router;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

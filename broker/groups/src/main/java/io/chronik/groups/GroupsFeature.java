@@ -1,5 +1,6 @@
 package io.chronik.groups;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.groups.api.GroupApis;
@@ -18,8 +19,7 @@ import io.chronik.groups.sharestate.SharePorts;
 import io.chronik.groups.streams.StreamsApis;
 import io.chronik.groups.streams.StreamsAuthorization;
 import io.chronik.groups.streams.StreamsTopicCreator;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;

@@ -2,10 +2,10 @@ package io.chronik.groups;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

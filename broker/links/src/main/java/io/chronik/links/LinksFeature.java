@@ -2,8 +2,10 @@ package io.chronik.links;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.progress.LinkMetrics;
 import io.chronik.links.secret.KeyFiles;
@@ -13,8 +15,7 @@ import io.chronik.links.service.LeaderBarrier;
 import io.chronik.links.service.NodeLinks;
 import io.chronik.links.verify.SourceReadService;
 import io.chronik.metadata.link.LinksImage;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
@@ -55,7 +56,7 @@ public final class LinksFeature implements Feature {
         Extensions.serve(cluster, Tags.LINK_SOURCE_READ, () -> new SourceReadService(cluster));
         Extensions.servePeers(
                 cluster.apis(), Tags.PEER_LINK_KEY, request -> new LinkCredentials(cluster).handle(request));
-        Extensions.decide(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);
         Extensions.servePeers(
                 cluster.apis(), Tags.PEER_LINK_BARRIER, request -> LeaderBarrier.handle(cluster, request));
         Extensions.servePeers(

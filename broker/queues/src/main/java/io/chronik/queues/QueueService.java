@@ -2,6 +2,9 @@ package io.chronik.queues;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.TopicSettings;
+import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.queues.api.ShareApis;
@@ -16,10 +19,7 @@ import io.chronik.queues.state.ShareSettings;
 import io.chronik.queues.state.StateStore;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.TopicSettings;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.lane.Lanes;
 import org.apache.kafka.common.internals.Topic;
 
 /// What serves share consumers on one node. The first request that needs it builds it.

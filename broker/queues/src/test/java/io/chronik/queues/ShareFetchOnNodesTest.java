@@ -10,7 +10,7 @@ import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
-import io.chronik.server.net.RawClient;
+import io.chronik.net.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.net.RawClient;
+import io.chronik.net.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.chronik.security;
 
+import io.chronik.http.auth.UserDirectory;
+import io.chronik.http.auth.UserDirectory.User;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.security.authorization.RequestAuthorizer;
 import io.chronik.security.sasl.NodeAuthenticator;
-import io.chronik.server.http.auth.UserDirectory;
-import io.chronik.server.http.auth.UserDirectory.User;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;

@@ -1,8 +1,8 @@
 package io.chronik.security;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

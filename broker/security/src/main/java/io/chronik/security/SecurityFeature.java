@@ -2,18 +2,18 @@ package io.chronik.security;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.sasl.SaslListeners;
 import io.chronik.security.api.SecurityApis;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.security.sasl.NodeAuthenticator;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.SecurityProvider;
 import io.chronik.server.security.NodeSecurity;
-import io.chronik.server.tls.NodeTls;
+import io.chronik.tls.NodeTls;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.chronik.security;
 
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.security.sasl.AuthenticationMeter;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,10 +1,10 @@
 package io.chronik.telemetry;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.metrics.MetricFamilies;
 import io.chronik.telemetry.inventory.ClientInventory;
 import io.chronik.telemetry.inventory.TrafficObserver;
 import io.chronik.telemetry.protocol.TelemetryApis;

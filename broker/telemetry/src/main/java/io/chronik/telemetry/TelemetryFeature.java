@@ -1,13 +1,13 @@
 package io.chronik.telemetry;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
-import io.chronik.server.isolation.FeatureGuard;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Adds client metrics and the list of clients to a node. The rest is loaded by the first client or scrape.

@@ -2,8 +2,10 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
@@ -12,8 +14,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
 import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
@@ -87,8 +88,8 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
         cluster.replicas().useRemoteStorage(this);
         Extensions.serve(
                 cluster, Tags.RESTORE, () -> new RestoreService(cluster, () -> tiers().topicRestorer(cluster)));
-        Extensions.decide(cluster, Tags.DECIDE_RESTORE, () -> RestoreService.DECISION);
-        Extensions.decide(cluster, Tags.DECIDE_LOADED, () -> PartitionLoader.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_RESTORE, () -> RestoreService.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_LOADED, () -> PartitionLoader.DECISION);
         Extensions.serve(
                 cluster,
                 Tags.STORE_OWNER,
@@ -96,8 +97,8 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                         cluster.metadata(),
                         hasStore ? tiers().access().ownership() : Optional.empty(),
                         () -> tiers().access().takeOver()));
-        Extensions.decide(cluster, Tags.DECIDE_COPY, () -> CopyCommit.DECISION);
-        Extensions.decide(cluster, Tags.DECIDE_STORE_CLAIM, () -> ClaimChanges.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_COPY, () -> CopyCommit.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_STORE_CLAIM, () -> ClaimChanges.DECISION);
         Extensions.serve(cluster, Tags.BACKUP, () -> new BackupService(hasStore ? tiers().backup() : Optional.empty()));
         if (hasStore)
             Extensions.servePeers(

@@ -2,9 +2,9 @@ package io.chronik.transactions;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.metrics.MetricCollector;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.MetricCollector;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.Transactions;
 import java.util.EnumMap;

@@ -1,9 +1,9 @@
 package io.chronik.transactions;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;

@@ -1,14 +1,14 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.http.auth.Authenticator;
-import io.chronik.server.http.auth.CrossSiteCheck;
-import io.chronik.server.http.auth.HostCheck;
-import io.chronik.server.http.auth.HttpCredentials;
-import io.chronik.server.http.auth.MonitoringAuthorizer;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
+import io.chronik.http.auth.Authenticator;
+import io.chronik.http.auth.CrossSiteCheck;
+import io.chronik.http.auth.HostCheck;
+import io.chronik.http.auth.HttpCredentials;
+import io.chronik.http.auth.MonitoringAuthorizer;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 /// Who may call a [Route]. [AccessGate] enforces it.
 public enum AccessLevel {

@@ -1,11 +1,11 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import java.net.URLDecoder;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Response;
 
 /// Turns an error into a response. A route can bring its own format, if it implements another product's API.
 @FunctionalInterface

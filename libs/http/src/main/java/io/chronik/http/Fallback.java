@@ -1,7 +1,7 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

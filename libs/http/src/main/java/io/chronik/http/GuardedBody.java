@@ -1,7 +1,7 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.http.protocol.Response;
 import java.io.IOException;
 import java.io.OutputStream;
 

@@ -1,8 +1,8 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 
 /// What an [HttpServer] serves. Thread-safe.
 public interface HttpApi {

@@ -1,15 +1,15 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.auth.HostCheck;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.HttpPort;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.http.protocol.TrustedProxies;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.transport.BindFailure;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.http.auth.HostCheck;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.HttpPort;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
+import io.chronik.http.protocol.TrustedProxies;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.transport.BindFailure;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import io.chronik.admin.JsonObject;
-import io.chronik.server.http.protocol.HttpError;
+import io.chronik.http.protocol.HttpError;
 import java.util.List;
 import org.apache.kafka.common.utils.Utils;
 

@@ -1,4 +1,4 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,11 +1,11 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Response.Body;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Response.Body;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

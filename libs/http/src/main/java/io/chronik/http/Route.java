@@ -1,8 +1,8 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import io.chronik.server.http.protocol.Request;
+import io.chronik.http.protocol.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,6 @@
 /// The `protocol` package turns bytes into requests and enforces the limits on size, time and connections. The `auth`
 /// package identifies the user. Start reading at [Route], then [Router].
 @NullMarked
-package io.chronik.server.http;
+package io.chronik.http;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.tls.Encryption;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.tls.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

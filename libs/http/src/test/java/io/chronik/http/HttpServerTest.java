@@ -1,14 +1,14 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.auth.MonitoringAuthorizer.Decision;
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.transport.BindFailure;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.http.auth.MonitoringAuthorizer.Decision;
+import io.chronik.http.protocol.Response;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.transport.BindFailure;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

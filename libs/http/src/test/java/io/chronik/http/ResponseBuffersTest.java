@@ -1,9 +1,9 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.http.protocol.Response.Body;
+import io.chronik.http.protocol.Response.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
-package io.chronik.server.http;
+package io.chronik.http;
 
-import static io.chronik.server.http.AccessLevel.PUBLIC;
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.PUBLIC;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.http.auth.AnonymousAccess;
-import io.chronik.server.http.auth.UserDirectory;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.UserDirectory;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;

@@ -1,4 +1,4 @@
-package io.chronik.server.net;
+package io.chronik.net;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 

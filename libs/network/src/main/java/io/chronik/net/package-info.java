@@ -10,6 +10,6 @@
 /// - `tls` runs the TLS handshakes.
 /// - `transport` has the event loops and the outbound connections.
 @NullMarked
-package io.chronik.server.net;
+package io.chronik.net;
 
 import org.jspecify.annotations.NullMarked;

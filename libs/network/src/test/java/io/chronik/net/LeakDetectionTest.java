@@ -1,4 +1,4 @@
-package io.chronik.server.net;
+package io.chronik.net;
 
 import io.netty.buffer.ByteBufAllocator;
 import org.awaitility.Awaitility;

@@ -1,6 +1,6 @@
-package io.chronik.server.net;
+package io.chronik.net;
 
-import io.chronik.server.net.transport.ReservedPort;
+import io.chronik.net.transport.ReservedPort;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

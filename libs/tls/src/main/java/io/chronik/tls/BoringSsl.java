@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import io.netty.handler.ssl.OpenSsl;
 import java.security.PublicKey;

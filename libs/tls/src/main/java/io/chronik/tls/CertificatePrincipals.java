@@ -1,6 +1,6 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.net.InetAddress;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;

@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import io.netty.handler.ssl.CipherSuiteConverter;
 import java.security.GeneralSecurityException;

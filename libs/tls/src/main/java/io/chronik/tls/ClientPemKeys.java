@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.tls.Encryption;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.net.tls.Encryption;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;

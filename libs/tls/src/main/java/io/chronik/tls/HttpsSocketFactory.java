@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import io.chronik.metadata.config.ListValue;
 import java.io.IOException;

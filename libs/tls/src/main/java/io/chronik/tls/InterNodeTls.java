@@ -1,9 +1,9 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.HandshakeFailure;
-import io.chronik.server.net.tls.OutboundTls;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.HandshakeFailure;
+import io.chronik.net.tls.OutboundTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;

@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 /// Keys, certificates or TLS settings that cannot be used. The message is one line for the operator, and contains
 /// no secret.

@@ -1,7 +1,7 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;

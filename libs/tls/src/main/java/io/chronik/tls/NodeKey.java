@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,14 +1,14 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.lane.Lanes;
-import io.chronik.server.net.tls.Encryption;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.Lanes;
+import io.chronik.metadata.source.ClusterMetadata;
+import io.chronik.net.tls.Encryption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -70,7 +70,7 @@ public record NodeTls(
 
     /// Applies the cluster's settings whenever they change. `onRequired` runs when plaintext connections stop being
     /// allowed.
-    public void follow(MetadataService metadata, Executor workers, Runnable onRequired) {
+    public void follow(ClusterMetadata metadata, Executor workers, Runnable onRequired) {
         metadata.addListener(delta -> {
             if (delta.configs().isEmpty() && !delta.everything()) return;
             workers.execute(() -> {

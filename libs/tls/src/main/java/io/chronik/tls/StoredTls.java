@@ -1,6 +1,6 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
-import io.chronik.server.files.DamagedFiles;
+import io.chronik.host.files.DamagedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

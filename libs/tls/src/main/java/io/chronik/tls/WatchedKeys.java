@@ -1,6 +1,6 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,6 @@
 /// Start at [NodeTls]. Keys come either from files that Kafka's `ssl.*` settings name ([WatchedKeys]), or from the
 /// cluster's dynamic settings ([ClusterTls]).
 @NullMarked
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import org.jspecify.annotations.NullMarked;

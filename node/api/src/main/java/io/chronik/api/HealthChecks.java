@@ -1,7 +1,7 @@
-package io.chronik.server.feature;
+package io.chronik.api;
 
-import io.chronik.server.isolation.FeatureFailure;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureFailure;
+import io.chronik.host.isolation.FeatureGuard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ public final class HealthChecks {
         this.guard = guard;
     }
 
-    HealthChecks guardedBy(FeatureGuard feature) {
+    public HealthChecks guardedBy(FeatureGuard feature) {
         return new HealthChecks(checks, feature);
     }
 

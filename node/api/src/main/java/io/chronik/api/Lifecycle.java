@@ -1,4 +1,4 @@
-package io.chronik.server.feature;
+package io.chronik.api;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,9 @@
-package io.chronik.server.net;
+package io.chronik.net;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.response.SliceRecords;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.response.SliceRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;

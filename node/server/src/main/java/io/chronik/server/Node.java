@@ -1,11 +1,11 @@
 package io.chronik.server;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.api.Lifecycle;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.net.RequestHandler;
 import io.chronik.server.feature.Features;
-import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.net.RequestHandler;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.startup.RejoinNeeded;
 import io.chronik.server.startup.StartChecks;

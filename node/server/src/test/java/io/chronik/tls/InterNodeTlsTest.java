@@ -1,9 +1,9 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.net.tls.Encryption.Mode;
+import io.chronik.net.tls.Encryption.Mode;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;

@@ -1,9 +1,9 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.tls.TestCa.Identity;
+import io.chronik.tls.TestCa.Identity;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,8 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.files.FileHarm;
+import io.chronik.host.files.FileHarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

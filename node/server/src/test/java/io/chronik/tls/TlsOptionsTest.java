@@ -1,13 +1,13 @@
-package io.chronik.server.tls;
+package io.chronik.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.tls.TestCa.Identity;
+import io.chronik.net.tls.Encryption;
+import io.chronik.tls.TestCa.Identity;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;

@@ -2,29 +2,29 @@ package io.chronik.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.Service;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServiceNode;
+import io.chronik.api.ServingNode;
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.Listeners;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.HttpApi;
+import io.chronik.http.Mount;
+import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.ClientAuthenticator;
+import io.chronik.http.protocol.Request;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.registry.http.RegistryHttpApi;
 import io.chronik.registry.service.NodeRegistry;
 import io.chronik.registry.service.RegistryMetrics;
 import io.chronik.registry.validation.SchemaValidation;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.extension.Extensions;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.Feature;
-import io.chronik.server.feature.NodeContext;
-import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.HttpApi;
-import io.chronik.server.http.Mount;
-import io.chronik.server.http.auth.AnonymousAccess;
-import io.chronik.server.http.auth.ClientAuthenticator;
-import io.chronik.server.http.protocol.Request;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `chronik.registry.enable=false` only keeps clients out. The node may still be the leader of the registry's topic,
 /// so it always serves other nodes.
-public final class RegistryFeature implements Feature {
+public final class RegistryFeature implements Service {
     private static final String ENABLE = "chronik.registry.enable";
 
     /// The paths of the HTTP port that belong to the registry.
@@ -52,13 +52,19 @@ public final class RegistryFeature implements Feature {
             "/v1/metadata/version");
 
     private volatile @Nullable Lazy<NodeRegistry> registry;
-    private volatile @Nullable ServingContext serving;
+    private volatile @Nullable ServingNode serving;
     private final SchemaValidation validation =
             new SchemaValidation(() -> requireNonNull(registry).get().view());
 
     @Override
     public String name() {
         return "registry";
+    }
+
+    /// Records that fail their validation must not be written, so a node does not run without it.
+    @Override
+    public boolean isOptional() {
+        return false;
     }
 
     @Override
@@ -70,7 +76,7 @@ public final class RegistryFeature implements Feature {
     }
 
     @Override
-    public void configure(NodeContext node) {
+    public void configure(ServiceNode node) {
         node.metrics().register(families -> RegistryMetrics.collect(families, metricsIfUsed()));
         node.metrics().register(validation::collect);
         if (node.config().settings().flag(ENABLE)) {
@@ -85,7 +91,7 @@ public final class RegistryFeature implements Feature {
     }
 
     @Override
-    public void install(ClusterContext cluster) {
+    public void install(ServiceCluster cluster) {
         Lazy<NodeRegistry> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeRegistry(cluster)));
         registry = lazy;
         installValidation(cluster);
@@ -103,7 +109,7 @@ public final class RegistryFeature implements Feature {
         }
     }
 
-    private void installValidation(ClusterContext cluster) {
+    private void installValidation(ServiceCluster cluster) {
         cluster.metadata().addListener(cluster.node().lifecycle().onStop(validation));
         cluster.apis().checkBatchesWith(validation);
         if (!cluster.node().config().settings().flag(ENABLE)) {
@@ -112,11 +118,11 @@ public final class RegistryFeature implements Feature {
     }
 
     @Override
-    public void start(ServingContext started) {
+    public void start(ServingNode started) {
         serving = started;
     }
 
-    private Lazy<HttpApi> httpApi(NodeContext node, @Nullable HostPort bind) {
+    private Lazy<HttpApi> httpApi(ServiceNode node, @Nullable HostPort bind) {
         return new Lazy<>(() -> {
             AnonymousAccess anonymous = AnonymousAccess.of(node.config(), bind);
             return new RegistryHttpApi(() -> started(anonymous), node.router().buffers());
@@ -143,7 +149,7 @@ public final class RegistryFeature implements Feature {
     }
 
     /// Only the controller reports it, so that it appears once.
-    private static List<String> findings(MetadataService metadata, int nodeId) {
+    private static List<String> findings(ClusterMetadata metadata, int nodeId) {
         PartitionImage partition = metadata.image()
                 .topic(InternalTopics.SCHEMAS)
                 .map(topic -> topic.partitions().getFirst())

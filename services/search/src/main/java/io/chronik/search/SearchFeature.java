@@ -1,7 +1,14 @@
 package io.chronik.search;
 
+import io.chronik.api.Service;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServiceNode;
+import io.chronik.api.ServingNode;
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.protocol.HttpError;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.SearchConfig;
 import io.chronik.search.http.SearchRoutes;
@@ -9,23 +16,16 @@ import io.chronik.search.node.NodeSearch;
 import io.chronik.search.node.SearchMetrics;
 import io.chronik.search.node.SearchService;
 import io.chronik.search.node.SearchSettings;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.extension.Extensions;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.Feature;
-import io.chronik.server.feature.NodeContext;
-import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.protocol.HttpError;
 import java.nio.file.Files;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /// Adds search to a node. Everything else is loaded by the first topic with an index, or the first request.
-public final class SearchFeature implements Feature {
+public final class SearchFeature implements Service {
     private final Lazy<NodeSearch> search =
             new Lazy<>(() -> cluster().node().guard().build(() -> new NodeSearch(cluster())));
-    private volatile @Nullable ClusterContext cluster;
+    private volatile @Nullable ServiceCluster cluster;
 
     @Override
     public String name() {
@@ -43,7 +43,7 @@ public final class SearchFeature implements Feature {
     }
 
     @Override
-    public void configure(NodeContext node) {
+    public void configure(ServiceNode node) {
         Lazy<SearchRoutes> routes =
                 new Lazy<>(() -> new SearchRoutes(search, node.router().buffers()));
         node.router()
@@ -56,7 +56,7 @@ public final class SearchFeature implements Feature {
     }
 
     @Override
-    public void install(ClusterContext context) {
+    public void install(ServiceCluster context) {
         cluster = context;
         context.node().lifecycle().onStop(search);
         context.node().guard().onDisabled(search::close);
@@ -66,7 +66,7 @@ public final class SearchFeature implements Feature {
     }
 
     @Override
-    public void start(ServingContext serving) {
+    public void start(ServingNode serving) {
         // Registered again, so that indexing ends before the replicas close.
         serving.node().lifecycle().onStop(search);
         if (Files.exists(serving.config().storage().directory().resolve(SearchSettings.DIRECTORY)))
@@ -88,8 +88,8 @@ public final class SearchFeature implements Feature {
         return false;
     }
 
-    private ClusterContext cluster() {
-        ClusterContext installed = cluster;
+    private ServiceCluster cluster() {
+        ServiceCluster installed = cluster;
         if (installed == null) throw new HttpError(503, "this node is still starting");
         return installed;
     }

@@ -4,8 +4,8 @@ import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.memory.ChildMemory;
-import io.chronik.server.memory.ProcessBudget.Child;
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ProcessBudget.Child;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,7 +14,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.search.SearchRequest;
+import io.chronik.search.message.SearchRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

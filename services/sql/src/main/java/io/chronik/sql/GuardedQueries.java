@@ -1,12 +1,12 @@
 package io.chronik.sql;
 
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.isolation.FeatureFailure;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.api.authorization.Caller;
+import io.chronik.host.isolation.FeatureFailure;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import java.time.Duration;

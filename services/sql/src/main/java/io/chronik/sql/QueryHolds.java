@@ -1,19 +1,18 @@
 package io.chronik.sql;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.extension.PeerCall;
+import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.extension.PeerCall;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.holds.HoldSource;
-import io.chronik.server.holds.Holds;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.sql.node.NodeQueries;
 import java.util.HashMap;
 import java.util.List;
@@ -28,13 +27,13 @@ final class QueryHolds implements HoldSource {
 
     record ReadTopics(List<String> names) {}
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final Lazy<NodeQueries> queries;
 
     /// By node. The partitions of one check share the request that is in flight.
     private final Map<Integer, CompletableFuture<List<String>>> asked = new HashMap<>();
 
-    QueryHolds(ClusterContext cluster, Lazy<NodeQueries> queries) {
+    QueryHolds(ServiceCluster cluster, Lazy<NodeQueries> queries) {
         this.cluster = cluster;
         this.queries = queries;
     }
@@ -49,7 +48,7 @@ final class QueryHolds implements HoldSource {
         String topic = partition.id().topic();
         if (!HoldKind.QUERY.binds(wanted.deleter()) || !partition.view().leading() || InternalTopics.contains(topic))
             return NOTHING_HELD;
-        return Holds.allOf(cluster.metadata().image().nodes().values().stream()
+        return HoldSource.allOf(cluster.metadata().image().nodes().values().stream()
                 .filter(node -> !node.fenced())
                 .map(node -> topicsOf(node.id())
                         .<List<Hold>>thenApply(names -> names.contains(topic)

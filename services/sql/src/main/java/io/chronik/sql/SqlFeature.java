@@ -1,14 +1,14 @@
 package io.chronik.sql;
 
+import io.chronik.api.Service;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServiceNode;
+import io.chronik.api.ServingNode;
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
-import io.chronik.server.extension.Extensions;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.Feature;
-import io.chronik.server.feature.NodeContext;
-import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.http.protocol.HttpError;
 import io.chronik.sql.copies.node.ParquetCopies;
 import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds SQL to a node. Everything else is loaded by the first query.
-public final class SqlFeature implements Feature {
+public final class SqlFeature implements Service {
     private final Lazy<EngineProcesses> processes = new Lazy<>(
             () -> guard().build(() -> new EngineProcesses(cluster().node().config(), guard())));
     private final Lazy<NodeQueries> queries =
             new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);
-    private volatile @Nullable ClusterContext cluster;
+    private volatile @Nullable ServiceCluster cluster;
     private @Nullable PostgresConfig postgres;
 
     @Override
@@ -45,7 +45,7 @@ public final class SqlFeature implements Feature {
     }
 
     @Override
-    public void configure(NodeContext node) {
+    public void configure(ServiceNode node) {
         if (!node.config()
                 .settings()
                 .text(PostgresConfig.LISTENER)
@@ -61,7 +61,7 @@ public final class SqlFeature implements Feature {
     }
 
     @Override
-    public void install(ClusterContext context) {
+    public void install(ServiceCluster context) {
         cluster = context;
         context.node().lifecycle().onStop(processes);
         context.node().lifecycle().onStop(queries);
@@ -70,13 +70,13 @@ public final class SqlFeature implements Feature {
         Extensions.serve(context, Tags.SQL, () -> new SqlService(guardedQueries()));
         Extensions.serve(context, Tags.TIME_LIMITS, () -> new TimeLimitService(context));
         QueryHolds holds = new QueryHolds(context, queries);
-        context.replicas().holds().register(holds);
+        context.replicas().addHoldSource(holds);
         Extensions.servePeers(context.apis(), Tags.PEER_QUERY_HOLDS, holds::respondToPeer);
         copies.install(context);
     }
 
     @Override
-    public void start(ServingContext serving) throws IOException {
+    public void start(ServingNode serving) throws IOException {
         // Registered again, so that queries end before the replicas close.
         serving.node().lifecycle().onStop(queries);
         // Before the copies, so that the port can tell its clients if they fail.
@@ -95,8 +95,8 @@ public final class SqlFeature implements Feature {
         return cluster().node().guard();
     }
 
-    private ClusterContext cluster() {
-        ClusterContext installed = cluster;
+    private ServiceCluster cluster() {
+        ServiceCluster installed = cluster;
         if (installed == null) throw new HttpError(503, "this node is still starting");
         return installed;
     }

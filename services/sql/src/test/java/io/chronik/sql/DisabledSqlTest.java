@@ -2,13 +2,14 @@ package io.chronik.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.sql.SqlClient;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
 import io.chronik.security.SecurityFeature;
 import io.chronik.server.TestCluster;
 import io.chronik.server.feature.Features;
+import io.chronik.server.feature.ServiceFeature;
+import io.chronik.sql.message.SqlClient;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ class DisabledSqlTest {
             // Given
             SqlFeature failed = new SqlFeature();
             cluster.stop(2);
-            cluster.start(2, Features.of(List.of(new SecurityFeature(), failed)));
+            cluster.start(2, Features.of(List.of(new SecurityFeature(), new ServiceFeature(failed))));
             failed.guard().disable("a fault of this test");
 
             // When

@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.groups.GroupsFeature;
@@ -7,8 +8,9 @@ import io.chronik.groups.api.GroupApis;
 import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.groups.coordinator.LaneGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.ProduceHandler;
@@ -18,10 +20,8 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.ReplicaCoordinatorLog;
 import io.chronik.server.feature.ApiRegistry;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.transactions.TransactionsFeature;
 import io.chronik.transactions.api.TransactionApis;

@@ -1,9 +1,9 @@
 package io.chronik.simulator;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerConnection.Reason;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerConnection.Reason;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;

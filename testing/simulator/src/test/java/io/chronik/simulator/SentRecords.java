@@ -1,7 +1,7 @@
 package io.chronik.simulator;
 
 import io.chronik.log.read.LogSlice;
-import io.chronik.server.net.response.SliceRecords;
+import io.chronik.net.response.SliceRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.apache.kafka.common.record.internal.BaseRecords;

@@ -1,6 +1,6 @@
 package io.chronik.simulator;
 
-import io.chronik.server.net.ClientConnection;
+import io.chronik.net.ClientConnection;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,11 +1,11 @@
 package io.chronik.simulator;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.ImageDigest;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.host.AppliedIndex;

@@ -1,9 +1,9 @@
 package io.chronik.simulator;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.ArrayList;

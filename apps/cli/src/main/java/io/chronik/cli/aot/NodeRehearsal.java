@@ -2,13 +2,13 @@ package io.chronik.cli.aot;
 
 import io.chronik.cli.Chronik;
 import io.chronik.cli.node.NodeProcess;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
+import io.chronik.host.logging.JavaLogging;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.transport.ReservedPort;
 import io.chronik.server.Node;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
-import io.chronik.server.logging.JavaLogging;
-import io.chronik.server.net.transport.ReservedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
-import io.chronik.server.config.validation.DataDirectoryValidator;
+import io.chronik.host.config.validation.DataDirectoryValidator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.chronik.cli.dev;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

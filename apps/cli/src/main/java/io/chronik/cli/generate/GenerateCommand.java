@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.Json;
 import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.output.HelpOption;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.chronik.cli.member;
 
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;

@@ -1,7 +1,7 @@
 package io.chronik.cli.record;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.text.TextInput;
+import io.chronik.host.text.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.host.text.TextFile;
+import io.chronik.host.text.TextInput;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaType;
-import io.chronik.server.text.TextFile;
-import io.chronik.server.text.TextInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -12,7 +12,7 @@ import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.schema.RecordEncoders;
 import io.chronik.admin.schema.RegistryClient;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

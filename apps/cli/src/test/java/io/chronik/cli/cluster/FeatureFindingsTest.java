@@ -3,10 +3,10 @@ package io.chronik.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.NodeContext;

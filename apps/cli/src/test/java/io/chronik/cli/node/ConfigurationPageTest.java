@@ -2,10 +2,10 @@ package io.chronik.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,15 +3,15 @@ package io.chronik.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.http.HttpServer;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.Feature;
-import io.chronik.server.http.HttpServer;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -120,7 +120,7 @@ class HonouredSettingsAreReadTest {
                     accessors.add(type.getName().replace('.', '/') + "." + component.getName());
             }
         }
-        accessors.remove("io/chronik/server/config/NodeConfig.clusterId"); // Through expectedClusterId().
+        accessors.remove("io/chronik/host/config/NodeConfig.clusterId"); // Through expectedClusterId().
         assertThat(accessors)
                 .isNotEmpty()
                 .filteredOn(call -> !CALLS.contains(call))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package io.chronik.cli.reference;
 
 import static io.chronik.cli.reference.OpenApiDocument.object;
 
-import io.chronik.server.http.Parameter;
+import io.chronik.http.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

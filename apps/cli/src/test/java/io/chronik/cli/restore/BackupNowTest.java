@@ -4,10 +4,10 @@ import static io.chronik.cli.restore.LocalNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
+import io.chronik.net.transport.ReservedPort;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
-import io.chronik.server.net.transport.ReservedPort;
 import io.chronik.tiers.backup.point.BackupPoints;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.cli.Chronik;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -16,8 +18,6 @@ import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.Node;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.coordinator.ShareStateAdmin;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.Features;

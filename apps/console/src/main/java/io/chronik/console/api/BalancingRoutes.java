@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.admin.balancing.BalancingResponse;
@@ -10,8 +10,8 @@ import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Route;
 import java.util.List;
 import java.util.Optional;
 

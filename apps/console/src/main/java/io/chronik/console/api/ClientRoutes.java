@@ -1,15 +1,15 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.READ;
 
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
@@ -19,11 +19,11 @@ import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.admin.stats.StatsSample;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

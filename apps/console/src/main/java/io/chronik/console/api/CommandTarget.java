@@ -1,11 +1,11 @@
 package io.chronik.console.api;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.Listeners;
+import io.chronik.http.protocol.Request.Client;
 import io.chronik.metadata.NodeImage.Endpoint;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.http.protocol.Request.Client;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.link.LinkAlteration;
@@ -15,10 +15,10 @@ import io.chronik.admin.link.SourceProperties;
 import io.chronik.admin.link.ThrottleText;
 import io.chronik.admin.link.TopicPatterns;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.protocol.HttpError;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.HttpError;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashMap;

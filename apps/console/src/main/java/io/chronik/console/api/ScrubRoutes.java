@@ -1,12 +1,12 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.scrub.ScrubRequest;
 import io.chronik.admin.scrub.ScrubStatus;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Route;
+import io.chronik.http.Route;
 import java.util.List;
 
 /// Scrubs, and the damage that is being repaired.

@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
@@ -10,12 +10,12 @@ import io.chronik.admin.security.ListedAcl;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.base.SubjectAcls;
 import io.chronik.console.client.ClientPool;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.auth.Authenticator;
+import io.chronik.http.protocol.HttpError;
 import io.chronik.metadata.security.AclHost;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.auth.Authenticator;
-import io.chronik.server.http.protocol.HttpError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

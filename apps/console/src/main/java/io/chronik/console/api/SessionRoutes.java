@@ -1,18 +1,18 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.SAME_ORIGIN;
+import static io.chronik.http.AccessLevel.SAME_ORIGIN;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.Router;
+import io.chronik.http.auth.Authenticator;
+import io.chronik.http.auth.HttpCredentials.Login;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.Router;
-import io.chronik.server.http.auth.Authenticator;
-import io.chronik.server.http.auth.HttpCredentials.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.READ;
 
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.QueueStatusRequest;
@@ -8,8 +8,8 @@ import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroups;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Route;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.READ;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.backup.BackupRequest;
@@ -12,8 +12,8 @@ import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatusRequest;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Route;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;

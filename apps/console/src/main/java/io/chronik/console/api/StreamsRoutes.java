@@ -1,11 +1,11 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.READ;
 
 import io.chronik.admin.group.TopologyGraph;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.List;
 
 /// What streams groups have beyond the [routes of all groups][GroupRoutes].

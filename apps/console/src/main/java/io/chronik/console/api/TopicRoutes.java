@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
@@ -13,9 +13,9 @@ import io.chronik.admin.cluster.TopicSize;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.link.MirrorOf;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

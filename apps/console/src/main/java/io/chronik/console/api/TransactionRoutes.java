@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.transaction.ListedTransaction;
@@ -9,9 +9,9 @@ import io.chronik.admin.transaction.TransactionAborter;
 import io.chronik.admin.transaction.TransactionStart;
 import io.chronik.admin.transaction.TransactionStatus;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 

@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.trash.TrashClient;
@@ -11,9 +11,9 @@ import io.chronik.admin.trash.TrashResponse.RestoredTopic;
 import io.chronik.admin.trash.TrashResponse.TrashContents;
 import io.chronik.admin.trash.TrashResponse.TrashStatus;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.chronik.console.records;
 
-import io.chronik.server.http.protocol.Pause;
+import io.chronik.http.protocol.Pause;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;

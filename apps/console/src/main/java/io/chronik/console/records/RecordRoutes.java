@@ -1,8 +1,8 @@
 package io.chronik.console.records;
 
 import static io.chronik.console.api.TopicRoutes.TOPIC;
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
@@ -19,12 +19,12 @@ import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Search;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.ResponseBuffers;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.Route.BodyType;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.ResponseBuffers;
+import io.chronik.http.Route;
+import io.chronik.http.Route.BodyType;
+import io.chronik.http.protocol.Response;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

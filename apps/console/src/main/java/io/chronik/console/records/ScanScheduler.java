@@ -1,8 +1,8 @@
 package io.chronik.console.records;
 
 import io.chronik.admin.record.Search;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Pause;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Pause;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

@@ -1,17 +1,17 @@
 package io.chronik.console.schemas;
 
 import static io.chronik.console.schemas.SubjectRoutes.SUBJECT;
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

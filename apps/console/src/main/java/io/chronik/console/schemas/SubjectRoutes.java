@@ -1,8 +1,8 @@
 package io.chronik.console.schemas;
 
 import static io.chronik.admin.schema.RegistryClient.LATEST;
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
@@ -12,9 +12,9 @@ import io.chronik.admin.schema.RegistryQueries;
 import io.chronik.console.api.NamePage;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.client.ClientPool;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

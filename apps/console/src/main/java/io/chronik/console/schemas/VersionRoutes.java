@@ -2,8 +2,8 @@ package io.chronik.console.schemas;
 
 import static io.chronik.console.schemas.SubjectRoutes.PERMANENT;
 import static io.chronik.console.schemas.SubjectRoutes.SUBJECT;
-import static io.chronik.server.http.AccessLevel.READ;
-import static io.chronik.server.http.AccessLevel.WRITE;
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryQueries;
@@ -11,11 +11,11 @@ import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaDiff;
 import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.console.client.ClientPool;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.wire.SchemaId;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ import { bytes, chronik, oneLine } from "../format.js";
 import { Action, Field, needs, Opener, useFields } from "../forms.js";
 import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
-import { firstRows } from "../sql.js";
+import pages from "../registered-pages.js";
 import { tags, view } from "../view.js";
 import { GroupLink, TIME_LAG } from "./lag.js";
 import { MirrorNotice } from "./link-parts.js";
@@ -14,7 +14,6 @@ import { Settings } from "./settings.js";
 import { PartitionTiers, useTopicStorage } from "./storage-parts.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
 import { TopicHolds } from "./topic-holds.js";
-import { TopicSearch } from "./topic-search.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
 
 const { a, h1 } = tags;
@@ -86,13 +85,15 @@ const Groups = view(({ name, query }) =>
 const TopicSettings = ({ name, query, session, topic: { may } }) =>
   Settings({ kind: "topic", name, query, session, may });
 
-const TABS = new Map([
-  [undefined, ["Messages", Messages]],
-  ["search", ["Search", TopicSearch]],
-  ["partitions", ["Partitions", Partitions]],
-  ["groups", ["Groups", Groups]],
-  ["settings", ["Settings", TopicSettings]],
-]);
+// A function, because the registered pages import this module.
+const tabs = () =>
+  new Map([
+    [undefined, ["Messages", Messages]],
+    ...pages.flatMap(({ topicTab: tab }) => (tab ? [[tab.path, [tab.title, tab.view]]] : [])),
+    ["partitions", ["Partitions", Partitions]],
+    ["groups", ["Groups", Groups]],
+    ["settings", ["Settings", TopicSettings]],
+  ]);
 
 export const Topic = view(({ name, tab, query, session }) => {
   const loaded = useData(pathOf("topic", name));
@@ -104,11 +105,11 @@ export const Topic = view(({ name, tab, query, session }) => {
   const mirror = loaded.data?.mirror;
   const readOnly = mirror && { disabled: true, title: "A mirror is read-only until it is promoted" };
   const address = (each) => href(each ? ["topics", name, each] : ["topics", name]);
-  const [, content] = TABS.get(tab) ?? TABS.get(undefined);
+  const [, content] = tabs().get(tab) ?? tabs().get(undefined);
   return Stack(
     Row(
       h1(oneLine(name)),
-      loaded.data && a({ href: href(["sql"], { q: firstRows(name) }) }, "Query with SQL"),
+      loaded.data && pages.map((page) => page.topicLink?.(name)),
       may && [
         Opener("Produce", "produce", null, { class: "main", ...needs(session, "WRITE", may), ...readOnly }),
         Opener("Delete", "delete", null, { ...needs(session, "DELETE", may), ...protection }),
@@ -118,7 +119,7 @@ export const Topic = view(({ name, tab, query, session }) => {
     loaded.data && TopicFacts({ name, topic: loaded.data, size, storage, schemas, session }),
     Tabs(
       "Topic",
-      [...TABS].map(([each, [title]]) => [title, address(each)]),
+      [...tabs()].map(([each, [title]]) => [title, address(each)]),
       address(tab),
     ),
     Loaded(loaded, (topic) =>

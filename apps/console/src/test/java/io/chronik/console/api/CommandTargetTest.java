@@ -2,12 +2,12 @@ package io.chronik.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.Listeners;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
+import io.chronik.http.protocol.Request.Client;
 import io.chronik.metadata.NodeImage.Endpoint;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
-import io.chronik.server.http.protocol.Request.Client;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.RequestHandler;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,18 +1,18 @@
 package io.chronik.junit.hosted;
 
 import io.chronik.admin.Failure;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
+import io.chronik.host.logging.Logging;
+import io.chronik.host.startup.StartFailure;
 import io.chronik.junit.bridge.Hosted;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.transport.ReservedPort;
 import io.chronik.server.Node;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.feature.Features;
-import io.chronik.server.logging.Logging;
-import io.chronik.server.net.transport.ReservedPort;
-import io.chronik.server.startup.StartFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

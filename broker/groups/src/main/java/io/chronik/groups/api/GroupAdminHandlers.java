@@ -1,9 +1,9 @@
 package io.chronik.groups.api;
 
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.net.ClientRequest;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

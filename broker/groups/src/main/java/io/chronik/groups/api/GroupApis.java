@@ -1,18 +1,18 @@
 package io.chronik.groups.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.groups.monitoring.GroupEventRecorder;
 import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.TransactionParticipant;
-import io.chronik.server.net.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;

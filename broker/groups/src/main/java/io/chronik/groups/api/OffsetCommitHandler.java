@@ -1,13 +1,13 @@
 package io.chronik.groups.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.groups.monitoring;
 
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

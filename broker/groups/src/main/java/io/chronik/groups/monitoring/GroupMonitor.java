@@ -1,11 +1,11 @@
 package io.chronik.groups.monitoring;
 
+import io.chronik.api.metrics.MetricCollector;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
-import io.chronik.server.metrics.MetricCollector;
-import io.chronik.server.metrics.MetricFamilies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

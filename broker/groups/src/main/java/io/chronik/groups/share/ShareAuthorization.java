@@ -3,13 +3,13 @@ package io.chronik.groups.share;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
-import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.GrantedOperations;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;

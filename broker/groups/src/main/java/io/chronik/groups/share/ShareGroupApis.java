@@ -1,15 +1,15 @@
 package io.chronik.groups.share;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.groups.api.GroupAdminHandlers;
 import io.chronik.groups.coordinator.ShareGroups;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.Results;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

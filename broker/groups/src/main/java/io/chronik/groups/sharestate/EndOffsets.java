@@ -2,9 +2,9 @@ package io.chronik.groups.sharestate;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

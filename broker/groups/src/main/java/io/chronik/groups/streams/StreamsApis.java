@@ -1,16 +1,16 @@
 package io.chronik.groups.streams;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.groups.api.GroupAdminHandlers;
 import io.chronik.groups.api.GroupApis;
 import io.chronik.groups.coordinator.StreamsGroups;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.ClientRequest;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

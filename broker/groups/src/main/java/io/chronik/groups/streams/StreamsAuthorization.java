@@ -1,9 +1,9 @@
 package io.chronik.groups.streams;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.GrantedOperations;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;

@@ -2,14 +2,14 @@ package io.chronik.groups.streams;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.Requester;
-import io.chronik.server.net.ClientRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;

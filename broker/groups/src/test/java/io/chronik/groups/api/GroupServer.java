@@ -1,5 +1,6 @@
 package io.chronik.groups.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
@@ -13,17 +14,16 @@ import io.chronik.groups.coordinator.UnrestrictedGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.groups.share.ShareAuthorization;
 import io.chronik.groups.share.ShareGroupApis;
+import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.api.AdvertisedAddress.Endpoint;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.InMemoryMetadata;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
-import io.chronik.server.lane.Lanes;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.chronik.links.fetch;
 
+import io.chronik.host.config.TopicSettings;
 import io.chronik.links.progress.LinkReport;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.link.MirrorState;
-import io.chronik.server.config.TopicSettings;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.HashMap;

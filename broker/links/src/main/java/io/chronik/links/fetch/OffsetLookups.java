@@ -1,9 +1,9 @@
 package io.chronik.links.fetch;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceClient.Purpose;
 import io.chronik.links.source.SourceResponse;
-import io.chronik.server.config.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

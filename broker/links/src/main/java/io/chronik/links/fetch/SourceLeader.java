@@ -1,6 +1,6 @@
 package io.chronik.links.fetch;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 

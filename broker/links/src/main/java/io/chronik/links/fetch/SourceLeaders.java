@@ -1,9 +1,9 @@
 package io.chronik.links.fetch;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceClient.Purpose;
 import io.chronik.links.source.SourceResponse;
-import io.chronik.server.config.HostPort;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;

@@ -1,9 +1,9 @@
 package io.chronik.links.fetch;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.links.fetch.SourceMetadata.Location;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceConfig;
-import io.chronik.server.config.HostPort;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

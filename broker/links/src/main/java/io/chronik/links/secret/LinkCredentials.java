@@ -1,16 +1,16 @@
 package io.chronik.links.secret;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.links.source.InvalidSourceConfig;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
-import io.chronik.server.extension.PeerCall;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;

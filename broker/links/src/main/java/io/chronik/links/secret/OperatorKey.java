@@ -2,8 +2,8 @@ package io.chronik.links.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package io.chronik.links.service;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.link.Mirror;
-import io.chronik.server.extension.PeerCall;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.chronik.links.service;
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkRequest;
 import io.chronik.admin.link.LinkSpec;
-import io.chronik.server.authorization.AdminChange;
+import io.chronik.api.authorization.AdminChange;
 import java.util.List;
 import java.util.Optional;
 

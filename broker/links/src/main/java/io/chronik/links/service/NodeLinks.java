@@ -1,11 +1,11 @@
 package io.chronik.links.service;
 
+import io.chronik.api.extension.ExtensionService;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.fetch.MirrorFetchers;
 import io.chronik.links.progress.LinkFindings;
 import io.chronik.links.supervisor.Supervisors;
-import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.List;

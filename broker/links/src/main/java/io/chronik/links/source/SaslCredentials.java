@@ -1,6 +1,6 @@
 package io.chronik.links.source;
 
-import io.chronik.server.config.sasl.JaasEntry;
+import io.chronik.host.config.sasl.JaasEntry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

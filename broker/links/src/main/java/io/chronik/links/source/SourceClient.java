@@ -2,9 +2,9 @@ package io.chronik.links.source;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.links.source.SourceResponse.Failed;
 import io.chronik.links.source.SourceResponse.Received;
-import io.chronik.server.config.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;

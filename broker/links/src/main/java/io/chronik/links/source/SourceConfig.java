@@ -1,8 +1,8 @@
 package io.chronik.links.source;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.tls.ClientPemKeys;
-import io.chronik.server.tls.InvalidKeysException;
+import io.chronik.host.config.HostPort;
+import io.chronik.tls.ClientPemKeys;
+import io.chronik.tls.InvalidKeysException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

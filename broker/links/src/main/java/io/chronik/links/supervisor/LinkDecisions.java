@@ -1,5 +1,8 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.client.Impersonation;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.SecurityCommand;
@@ -7,12 +10,9 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.impersonation.Impersonation;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;

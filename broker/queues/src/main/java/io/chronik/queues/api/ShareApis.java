@@ -2,6 +2,7 @@ package io.chronik.queues.api;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
+import io.chronik.net.ClientRequest;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.session.ShareCall;
 import io.chronik.queues.session.ShareFetchTerms;
@@ -11,7 +12,6 @@ import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.fetch.FetchLimits;
 import io.chronik.server.fetch.ReadAuthorizer;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

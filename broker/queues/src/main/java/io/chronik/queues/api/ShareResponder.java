@@ -1,5 +1,6 @@
 package io.chronik.queues.api;
 
+import io.chronik.net.ClientRequest;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.runtime.Delivery;
 import io.chronik.queues.runtime.PartitionId;
@@ -7,7 +8,6 @@ import io.chronik.queues.session.PartitionResult;
 import io.chronik.queues.session.ShareResult;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
-import io.chronik.server.net.ClientRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.chronik.queues.deadletter;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
-import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

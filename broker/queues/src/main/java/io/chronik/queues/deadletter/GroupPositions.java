@@ -2,9 +2,9 @@ package io.chronik.queues.deadletter;
 
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

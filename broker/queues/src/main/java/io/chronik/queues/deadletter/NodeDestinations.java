@@ -1,13 +1,13 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.configs.DeadLetterOwner;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;

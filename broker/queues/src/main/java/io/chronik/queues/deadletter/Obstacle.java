@@ -1,6 +1,6 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.server.api.ErrorMapping;
+import io.chronik.api.request.ErrorMapping;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;

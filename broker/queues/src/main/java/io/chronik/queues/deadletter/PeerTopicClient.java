@@ -1,10 +1,10 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.metadata.PartitionImage;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.queues.deadletter.Selection;
-import io.chronik.server.api.ErrorMapping;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;

@@ -1,5 +1,6 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -8,7 +9,6 @@ import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
-import io.chronik.server.api.ErrorMapping;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.api.extension.PeerCall;
 import io.chronik.coordinators.InternalTopic;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.configs.TrashSettings;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.replication.Partition;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.InternalTopicCreator;
-import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
-import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

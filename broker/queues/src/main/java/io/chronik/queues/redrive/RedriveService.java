@@ -1,22 +1,22 @@
 package io.chronik.queues.redrive;
 
-import static io.chronik.server.extension.ExtensionService.require;
+import static io.chronik.api.extension.ExtensionService.require;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.extension.ExtensionService;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
-import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.extension.ExtensionService;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

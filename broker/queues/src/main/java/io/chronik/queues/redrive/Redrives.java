@@ -2,16 +2,16 @@ package io.chronik.queues.redrive;
 
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
+import io.chronik.api.extension.ExtensionService;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.net.ClientRequest;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.chronik.queues.retention;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -15,8 +16,6 @@ import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.holds.HoldSource;
-import io.chronik.server.holds.Holds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +151,7 @@ public final class QueueHolds implements HoldSource {
                                 search.wanted.agedOffset(), search.wanted.retentionMs(), search.nowMs)));
                 parts.add(redrivenLetters(search, uses.delayGroups()));
             }
-            return Holds.allOf(parts);
+            return HoldSource.allOf(parts);
         });
     }
 
@@ -216,7 +215,7 @@ public final class QueueHolds implements HoldSource {
                 CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.UNKNOWN, NAME, Math.max(0, startOffset))));
             case StateStore.Peek.Found _ -> {
                 KeepRule.Delayed rule = ruleOf(group, peek);
-                yield Holds.allOf(List.of(
+                yield HoldSource.allOf(List.of(
                         CompletableFuture.supplyAsync(
                                 () -> rule.jobs().holds(search.wanted.fromOffset(), search.nowMs), ports.readers),
                         scan(search, rule),
@@ -228,7 +227,7 @@ public final class QueueHolds implements HoldSource {
     private CompletableFuture<List<Hold>> redrivenLetters(Search search, List<QueueUses.Group> delayGroups) {
         return ports.firstRedriven.get().thenCompose(firsts -> {
             long fromOffset = firsts.applyAsLong(search.partition.id());
-            return Holds.allOf(List.of(
+            return HoldSource.allOf(List.of(
                     CompletableFuture.completedFuture(
                             List.of(Hold.from(HoldKind.REDRIVEN_JOBS, "redrive", fromOffset))),
                     delayGroups.isEmpty()

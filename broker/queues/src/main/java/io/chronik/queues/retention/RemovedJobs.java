@@ -1,9 +1,9 @@
 package io.chronik.queues.retention;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lane;
 import io.chronik.replication.Partition;
 import io.chronik.replication.WallClock;
-import io.chronik.server.holds.HoldSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package io.chronik.queues.retention;
 
-import io.chronik.server.holds.HoldSource.Cause;
+import io.chronik.api.records.HoldSource.Cause;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
-import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.chronik.queues.runtime;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.BatchRewrite;
+import io.chronik.net.response.SliceRecords;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.scan.LogRead;
-import io.chronik.server.net.response.SliceRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

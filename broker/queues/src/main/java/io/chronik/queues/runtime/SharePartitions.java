@@ -1,7 +1,7 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.metadata.ImageDelta;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

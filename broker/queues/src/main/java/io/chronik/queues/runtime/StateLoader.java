@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView.TimestampAndOffset;
@@ -8,7 +9,6 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ErrorMapping;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StateWrite;
-import io.chronik.server.logging.RateLimitedLogger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

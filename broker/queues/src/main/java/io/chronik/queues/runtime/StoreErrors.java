@@ -1,6 +1,6 @@
 package io.chronik.queues.runtime;
 
-import io.chronik.server.net.response.ErrorResponses;
+import io.chronik.net.response.ErrorResponses;
 import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;

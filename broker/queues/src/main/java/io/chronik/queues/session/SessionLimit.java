@@ -1,6 +1,6 @@
 package io.chronik.queues.session;
 
-import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.host.logging.RateLimitedLogger;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

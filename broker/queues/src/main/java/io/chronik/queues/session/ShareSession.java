@@ -2,11 +2,11 @@ package io.chronik.queues.session;
 
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import io.chronik.queues.runtime.Alarm;
 import io.chronik.queues.runtime.CurrentConfig;
 import io.chronik.queues.runtime.PartitionId;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.chronik.queues.session;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.net.ClientConnection;
 import io.chronik.queues.runtime.Claim;
 import io.chronik.queues.runtime.Delivery;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.SharePartitionLeader;
 import io.chronik.queues.runtime.ShareShard;
-import io.chronik.server.net.ClientConnection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

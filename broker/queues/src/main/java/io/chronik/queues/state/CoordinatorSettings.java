@@ -2,13 +2,13 @@ package io.chronik.queues.state;
 
 import io.chronik.coordinators.BatchBuffers;
 import io.chronik.coordinators.InternalTopic;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.TrashSettings;
-import io.chronik.server.config.NodeSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

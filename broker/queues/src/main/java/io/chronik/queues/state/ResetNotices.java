@@ -1,13 +1,13 @@
 package io.chronik.queues.state;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.extension.PeerCall;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

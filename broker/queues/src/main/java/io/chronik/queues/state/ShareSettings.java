@@ -1,11 +1,11 @@
 package io.chronik.queues.state;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.ShareGroupCheck;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.config.NodeSettings;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigResource;

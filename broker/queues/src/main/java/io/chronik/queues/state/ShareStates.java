@@ -1,10 +1,10 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.Tags;
 import io.chronik.queues.partition.stored.StateWrite;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;

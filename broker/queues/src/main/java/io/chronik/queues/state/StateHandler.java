@@ -1,11 +1,11 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.coordinators.Coordinator;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Results;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

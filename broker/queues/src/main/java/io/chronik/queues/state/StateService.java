@@ -1,15 +1,15 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorThreads;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.ShareStateAdmin;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;

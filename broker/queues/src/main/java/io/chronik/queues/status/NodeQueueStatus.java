@@ -1,11 +1,11 @@
 package io.chronik.queues.status;
 
+import io.chronik.api.extension.ExtensionService;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.net.ClientRequest;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.SharePartitions;
-import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.net.ClientRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

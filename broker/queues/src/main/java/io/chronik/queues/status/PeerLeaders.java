@@ -2,10 +2,10 @@ package io.chronik.queues.status;
 
 import io.chronik.admin.share.QueueStatus.Result;
 import io.chronik.admin.share.QueueStatusRequest;
-import io.chronik.server.extension.PeerCall;
+import io.chronik.api.extension.PeerCall;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

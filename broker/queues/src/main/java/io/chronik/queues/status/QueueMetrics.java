@@ -1,8 +1,8 @@
 package io.chronik.queues.status;
 
 import io.chronik.admin.share.QueueCounts;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import java.util.Map;
 
 /// The Prometheus metrics of share groups.

@@ -1,9 +1,9 @@
 package io.chronik.queues.status;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
 import io.chronik.queues.runtime.SharePartitions;
-import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.Optional;

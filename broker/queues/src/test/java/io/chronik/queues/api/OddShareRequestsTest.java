@@ -3,9 +3,9 @@ package io.chronik.queues.api;
 import static io.chronik.queues.ShareRequests.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
-import io.chronik.server.net.RecordedRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

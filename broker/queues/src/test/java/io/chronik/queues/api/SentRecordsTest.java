@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
+import io.chronik.net.RecordedRequest;
 import io.chronik.queues.ShareRequests;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.runtime.QueueConfig;
-import io.chronik.server.net.RecordedRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

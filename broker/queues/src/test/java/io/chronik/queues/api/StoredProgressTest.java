@@ -8,6 +8,7 @@ import static io.chronik.queues.partition.Acknowledgement.REJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.Command;
+import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.QueueSettings.Backoff;
@@ -16,7 +17,6 @@ import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.replication.Partition;
-import io.chronik.server.net.RecordedRequest;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,8 @@ package io.chronik.queues.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
@@ -12,8 +14,6 @@ import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.server.api.configs.DeadLetterOwner;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.ResourcePermission;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

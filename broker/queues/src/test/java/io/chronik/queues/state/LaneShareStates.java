@@ -7,10 +7,10 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.LaneThreads;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -1,11 +1,11 @@
 package io.chronik.security.acl;
 
+import io.chronik.api.authorization.Permission;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.config.NodeSettings;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.chronik.security.api;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import java.util.EnumMap;
 import java.util.Map;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;

@@ -1,10 +1,10 @@
 package io.chronik.security.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.TokenSecret;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.chronik.security.api;
 
-import io.chronik.server.api.ApiHandler;
+import io.chronik.api.request.ApiHandler;
 import java.util.Map;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.protocol.ApiKeys;

@@ -1,15 +1,15 @@
 package io.chronik.security.api;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.security.AclChanges;
 import io.chronik.metadata.controller.security.QuotaEntities;
 import io.chronik.metadata.controller.security.ScramUsers;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.cluster.ControllerHandlers;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.chronik.security.api;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.net.ClientConnection;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
-import io.chronik.server.net.ClientConnection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,10 +1,10 @@
 package io.chronik.security.api;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.AdminChange;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

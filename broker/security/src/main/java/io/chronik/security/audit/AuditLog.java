@@ -1,12 +1,12 @@
 package io.chronik.security.audit;
 
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.base.Lane;
+import io.chronik.net.ClientRequest;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.net.ClientRequest;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.chronik.security.audit;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.AdminChange;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
 import io.chronik.server.authorization.ChangeReader;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;

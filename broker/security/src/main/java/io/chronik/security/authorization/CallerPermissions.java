@@ -1,13 +1,13 @@
 package io.chronik.security.authorization;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.api.client.Impersonation;
 import io.chronik.security.acl.AclAuthorizer;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.security.audit.AuditLog;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.impersonation.Impersonation;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;

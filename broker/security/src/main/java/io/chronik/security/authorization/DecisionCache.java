@@ -1,8 +1,8 @@
 package io.chronik.security.authorization;
 
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.net.ClientConnection;
 import io.chronik.security.acl.AuthorizationState;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.net.ClientConnection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;

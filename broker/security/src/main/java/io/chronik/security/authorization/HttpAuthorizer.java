@@ -1,9 +1,9 @@
 package io.chronik.security.authorization;
 
+import io.chronik.api.authorization.Permission;
+import io.chronik.http.auth.HttpCredentials;
+import io.chronik.http.auth.MonitoringAuthorizer;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.http.auth.HttpCredentials;
-import io.chronik.server.http.auth.MonitoringAuthorizer;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,12 +1,12 @@
 package io.chronik.security.authorization;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import io.chronik.security.acl.AclAuthorizer;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.security.audit.AuditLog;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;

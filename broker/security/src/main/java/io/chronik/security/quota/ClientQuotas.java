@@ -1,10 +1,10 @@
 package io.chronik.security.quota;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
+import io.chronik.net.ConnectionAuthenticator;
 import io.chronik.server.quota.QuotaTable;
 import io.chronik.server.quota.TokenBuckets;
 import java.util.concurrent.TimeUnit;

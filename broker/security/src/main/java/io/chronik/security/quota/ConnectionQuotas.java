@@ -3,12 +3,12 @@ package io.chronik.security.quota;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.ConnectionAdmission;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
+import io.chronik.net.ConnectionAdmission;
 import io.chronik.server.quota.TokenBuckets;
 import java.net.InetAddress;
 import java.util.HashMap;

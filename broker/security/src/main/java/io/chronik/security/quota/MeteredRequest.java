@@ -1,9 +1,9 @@
 package io.chronik.security.quota;
 
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.DelegatingRequest;
 import io.chronik.security.quota.ThrottlingHandler.Quotas;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.DelegatingRequest;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;

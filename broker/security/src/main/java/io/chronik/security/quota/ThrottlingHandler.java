@@ -1,9 +1,9 @@
 package io.chronik.security.quota;
 
 import io.chronik.metadata.security.QuotaKind;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.RequestHandler;
 import io.chronik.server.quota.QuotaTable;
 import io.chronik.server.quota.QuotaTable.Quota;
 import org.apache.kafka.common.message.FetchRequestData;

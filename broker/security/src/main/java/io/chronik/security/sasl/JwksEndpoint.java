@@ -1,8 +1,8 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.net.tls.HandshakeFailure;
-import io.chronik.server.tls.HttpsSocketFactory;
-import io.chronik.server.tls.InvalidKeysException;
+import io.chronik.net.tls.HandshakeFailure;
+import io.chronik.tls.HttpsSocketFactory;
+import io.chronik.tls.InvalidKeysException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package io.chronik.security.sasl;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.server.config.sasl.SaslConfig.Bearer;
+import io.chronik.host.config.sasl.SaslConfig.Bearer;
 import java.security.Key;
 import java.util.Collections;
 import java.util.LinkedHashSet;

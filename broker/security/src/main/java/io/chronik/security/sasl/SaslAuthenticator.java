@@ -1,9 +1,9 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.RequestHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;

@@ -3,11 +3,11 @@ package io.chronik.security.sasl;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.chronik.server.net.ClientConnection.CloseEvent;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.net.ClientConnection.CloseEvent;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.RequestHandler;
 import java.util.ArrayList;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;

@@ -1,6 +1,6 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.config.sasl.SaslConfig;
+import io.chronik.host.config.sasl.SaslConfig;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.chronik.security.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.authorization.Permission;
+import io.chronik.api.authorization.Permission;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

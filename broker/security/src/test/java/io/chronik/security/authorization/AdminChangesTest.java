@@ -2,16 +2,16 @@ package io.chronik.security.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.server.authorization.AdminChange;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;

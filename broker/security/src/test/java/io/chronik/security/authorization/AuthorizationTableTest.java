@@ -3,13 +3,13 @@ package io.chronik.security.authorization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.Apis;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.lane.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,17 +2,17 @@ package io.chronik.security.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.http.auth.HttpCredentials;
+import io.chronik.http.auth.HttpCredentials.Login;
+import io.chronik.http.auth.MonitoringAuthorizer;
+import io.chronik.http.auth.MonitoringAuthorizer.Decision;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.auth.HttpCredentials;
-import io.chronik.server.http.auth.HttpCredentials.Login;
-import io.chronik.server.http.auth.MonitoringAuthorizer;
-import io.chronik.server.http.auth.MonitoringAuthorizer.Decision;
-import io.chronik.server.lane.VirtualTime;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

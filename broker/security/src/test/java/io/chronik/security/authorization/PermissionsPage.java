@@ -1,7 +1,7 @@
 package io.chronik.security.authorization;
 
+import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.Requirement;
 import java.util.Comparator;
 import java.util.Locale;

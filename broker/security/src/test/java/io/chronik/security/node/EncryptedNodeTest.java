@@ -3,13 +3,13 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
+import io.chronik.host.startup.StartFailure;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
-import io.chronik.server.startup.StartFailure;
-import io.chronik.server.tls.TestCa;
-import io.chronik.server.tls.TestCa.Identity;
+import io.chronik.tls.TestCa;
+import io.chronik.tls.TestCa.Identity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

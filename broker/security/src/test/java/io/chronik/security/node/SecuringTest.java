@@ -3,13 +3,13 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.TestPorts;
 import io.chronik.server.Node;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
-import io.chronik.server.net.TestPorts;
-import io.chronik.server.tls.TestCa;
+import io.chronik.tls.TestCa;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.chronik.security.node;
 
-import io.chronik.server.tls.TestCa;
+import io.chronik.tls.TestCa;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

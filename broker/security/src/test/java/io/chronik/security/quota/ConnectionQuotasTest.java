@@ -4,13 +4,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.ConnectionAdmission;
+import io.chronik.net.ConnectionAdmission;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;

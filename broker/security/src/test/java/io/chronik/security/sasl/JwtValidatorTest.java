@@ -3,8 +3,8 @@ package io.chronik.security.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.sasl.SaslConfig.Bearer;
 import io.chronik.security.sasl.JwtValidator.ValidToken;
-import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.security.Corruption;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.chronik.security.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.chronik.server.config.sasl.SaslConfig.Bearer;
+import io.chronik.host.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.security.Corruption;
 import java.io.IOException;
 import java.net.URI;

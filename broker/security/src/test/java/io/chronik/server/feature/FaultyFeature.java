@@ -1,10 +1,10 @@
 package io.chronik.server.feature;
 
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.protocol.Response;
-import io.chronik.server.lane.Lanes;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.Lanes;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.Response;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.DescribeClusterResponseData;

@@ -1,7 +1,7 @@
 package io.chronik.telemetry.inventory;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import org.jspecify.annotations.Nullable;
 
 /// What the connections of one client have in common.

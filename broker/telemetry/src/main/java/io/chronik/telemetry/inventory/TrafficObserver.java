@@ -1,11 +1,11 @@
 package io.chronik.telemetry.inventory;
 
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.api.RequestObserver;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.response.ErrorResponses;
 import io.chronik.telemetry.payload.DecodedPush;
 import java.util.Map;
 import java.util.Optional;

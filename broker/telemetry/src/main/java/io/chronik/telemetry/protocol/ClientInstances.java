@@ -1,6 +1,6 @@
 package io.chronik.telemetry.protocol;
 
-import io.chronik.server.net.ClientConnection;
+import io.chronik.net.ClientConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

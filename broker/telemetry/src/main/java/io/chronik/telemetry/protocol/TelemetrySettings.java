@@ -1,6 +1,6 @@
 package io.chronik.telemetry.protocol;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 
 /// @param hasDefault whether clients are asked for the default metrics
 /// @param maxBytes the limit of a push, both compressed and decompressed

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.telemetry.inventory.ClientInventory;
 import io.chronik.telemetry.inventory.TrafficObserver;
 import io.chronik.telemetry.payload.Otlp;

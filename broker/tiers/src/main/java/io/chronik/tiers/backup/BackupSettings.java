@@ -1,6 +1,6 @@
 package io.chronik.tiers.backup;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.store.StoreSettings;

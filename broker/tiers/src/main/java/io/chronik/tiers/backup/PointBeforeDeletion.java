@@ -1,12 +1,12 @@
 package io.chronik.tiers.backup;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
-import io.chronik.server.holds.HoldSource;
 import io.chronik.tiers.copy.Copier;
 import java.util.ArrayDeque;
 import java.util.Deque;

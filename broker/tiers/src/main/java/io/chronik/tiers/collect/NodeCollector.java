@@ -1,8 +1,8 @@
 package io.chronik.tiers.collect;
 
+import io.chronik.host.lane.Lanes;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.lane.Lanes;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import io.chronik.tiers.store.WriteAccess;

@@ -1,6 +1,7 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.admin.backup.ObjectIssue;
+import io.chronik.api.records.HoldSource;
 import io.chronik.base.ByteRateLimiter;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
@@ -9,7 +10,6 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
-import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.store.Manifests;

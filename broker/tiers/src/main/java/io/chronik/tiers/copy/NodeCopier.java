@@ -1,10 +1,10 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.TopicSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.store.Manifests;

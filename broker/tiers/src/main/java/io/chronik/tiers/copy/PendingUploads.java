@@ -1,11 +1,11 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.holds.HoldSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

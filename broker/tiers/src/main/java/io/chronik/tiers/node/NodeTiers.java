@@ -1,5 +1,6 @@
 package io.chronik.tiers.node;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
@@ -8,7 +9,6 @@ import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.backfill.NodeBackfill;

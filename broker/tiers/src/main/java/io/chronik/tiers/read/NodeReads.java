@@ -1,11 +1,11 @@
 package io.chronik.tiers.read;
 
+import io.chronik.host.config.DynamicLong;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.server.config.DynamicLong;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;

@@ -1,19 +1,19 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.startup.StartFailure;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.quorum.directory.NodeProperties;
-import io.chronik.server.startup.StartFailure;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.restore.load.CopyReader;

@@ -1,11 +1,11 @@
 package io.chronik.tiers.restore;
 
 import io.chronik.admin.restore.RestoreReport;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.ClusterPlanner;

@@ -1,7 +1,7 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.objectstore.open.ObjectStores;
-import io.chronik.server.config.NodeSettings;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -1,7 +1,7 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoints;

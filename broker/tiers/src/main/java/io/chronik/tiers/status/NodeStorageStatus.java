@@ -2,6 +2,7 @@ package io.chronik.tiers.status;
 
 import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.admin.storage.StorageStatus.LocalLog;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.TieringConfig;
@@ -10,7 +11,6 @@ import io.chronik.metadata.tier.TiersImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.metrics.MetricFamilies;
 import io.chronik.tiers.copy.CopyStatus;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.chronik.tiers.store;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreOptions.Checksum;
 import io.chronik.objectstore.StoreOptions.Encryption;
 import io.chronik.objectstore.StoreOptions.Keys;
 import io.chronik.objectstore.StoreUrl;
 import io.chronik.objectstore.s3.TlsSockets;
-import io.chronik.server.config.NodeSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

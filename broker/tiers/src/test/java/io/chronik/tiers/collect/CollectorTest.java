@@ -3,6 +3,7 @@ package io.chronik.tiers.collect;
 import static io.chronik.tiers.collect.TestCluster.INTERVAL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TierCommand;
@@ -11,7 +12,6 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.server.controller.InMemoryMetadata;
-import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.collect.TestCluster.Node;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;

@@ -3,13 +3,13 @@ package io.chronik.tiers.collect;
 import static io.chronik.tiers.collect.TestCluster.INTERVAL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.collect.TestCluster.Node;
 import io.chronik.tiers.owner.Heartbeat;
 import io.chronik.tiers.owner.OwnerMarker;

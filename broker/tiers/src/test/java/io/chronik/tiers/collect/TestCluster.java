@@ -2,6 +2,7 @@ package io.chronik.tiers.collect;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -9,13 +10,12 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.quota.MutationQuotas;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;

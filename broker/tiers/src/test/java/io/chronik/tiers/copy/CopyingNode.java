@@ -3,6 +3,7 @@ package io.chronik.tiers.copy;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.log.Batches;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
@@ -35,7 +36,6 @@ import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.server.holds.Holds;
-import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.partitions.RemoteParts;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.tiers.format.Manifest;

@@ -2,6 +2,7 @@ package io.chronik.tiers.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.log.Batches;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
@@ -11,7 +12,6 @@ import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.holds.HoldSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;

@@ -2,13 +2,13 @@ package io.chronik.tiers.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.server.lane.VirtualTime;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import java.io.ByteArrayOutputStream;

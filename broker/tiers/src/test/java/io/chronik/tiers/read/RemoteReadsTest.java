@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.log.Batches;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogSlice;
@@ -14,7 +15,6 @@ import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.tiers.format.RemoteSegment;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package io.chronik.tiers.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.StoreOptions;
-import io.chronik.server.config.NodeSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

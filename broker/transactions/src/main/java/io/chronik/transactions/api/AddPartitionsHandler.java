@@ -1,12 +1,12 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;

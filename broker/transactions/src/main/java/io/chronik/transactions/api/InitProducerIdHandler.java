@@ -1,8 +1,8 @@
 package io.chronik.transactions.api;
 
-import io.chronik.server.api.ApiHandler;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.coordinator.CoordinatorRequest;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.ProducerIds;
 import org.apache.kafka.common.message.InitProducerIdRequestData;

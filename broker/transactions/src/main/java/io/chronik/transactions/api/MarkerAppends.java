@@ -1,8 +1,8 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.Coordinators;

@@ -5,7 +5,7 @@ import io.chronik.base.Lane;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.Transaction;

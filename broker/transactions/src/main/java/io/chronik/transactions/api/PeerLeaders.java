@@ -1,7 +1,7 @@
 package io.chronik.transactions.api;
 
 import io.chronik.base.Lane;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.DisconnectException;

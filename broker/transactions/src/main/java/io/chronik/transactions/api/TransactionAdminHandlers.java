@@ -1,8 +1,8 @@
 package io.chronik.transactions.api;
 
+import io.chronik.net.ClientRequest;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.TransactionFilter;
 import io.chronik.transactions.coordinator.Transactions;

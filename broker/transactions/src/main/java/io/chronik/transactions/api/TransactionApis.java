@@ -1,18 +1,18 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.ProducerIds;
 import io.chronik.transactions.coordinator.TransactionMeter;

@@ -3,8 +3,8 @@ package io.chronik.transactions.api;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;

@@ -1,7 +1,7 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ChangeReader;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.server.api.ErrorMapping;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;

@@ -1,8 +1,8 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.batch.EndMarker;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,11 +2,11 @@ package io.chronik.transactions.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.lane.Lanes;
-import io.chronik.server.quorum.ImageListener;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;

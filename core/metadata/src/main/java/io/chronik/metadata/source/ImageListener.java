@@ -1,4 +1,4 @@
-package io.chronik.server.quorum;
+package io.chronik.metadata.source;
 
 import io.chronik.metadata.ImageDelta;
 

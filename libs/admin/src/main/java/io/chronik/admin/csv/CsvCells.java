@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.admin.csv;
 
 import java.util.regex.Pattern;
 
@@ -19,7 +19,7 @@ public final class CsvCells {
         return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + inner.replace("\"", "\"\"") + "\"";
     }
 
-    static String quotedIfNeeded(String text) {
+    public static String quotedIfNeeded(String text) {
         boolean isPlain = !text.isEmpty()
                 && !NEEDS_QUOTES.matcher(text).find()
                 && !FORMULA.matcher(text).lookingAt();

@@ -1,11 +1,11 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
+import io.chronik.host.config.loader.ConfigProviders;
+import io.chronik.host.config.loader.ConfigProviders.Resolution;
+import io.chronik.host.config.loader.NameSuggestion;
+import io.chronik.host.text.PropertiesFile;
 import io.chronik.metadata.config.Placeholder;
-import io.chronik.server.config.loader.ConfigProviders;
-import io.chronik.server.config.loader.ConfigProviders.Resolution;
-import io.chronik.server.config.loader.NameSuggestion;
-import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

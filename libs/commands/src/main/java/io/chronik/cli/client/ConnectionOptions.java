@@ -1,8 +1,8 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.tls.ClientPemKeys;
-import io.chronik.server.tls.InvalidKeysException;
+import io.chronik.tls.ClientPemKeys;
+import io.chronik.tls.InvalidKeysException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

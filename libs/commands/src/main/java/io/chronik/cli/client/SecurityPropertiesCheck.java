@@ -1,7 +1,7 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

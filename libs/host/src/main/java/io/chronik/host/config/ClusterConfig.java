@@ -1,4 +1,4 @@
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 /// Aborts a check of several settings that reads one which has already been rejected. The check's result cannot be
 /// known until that setting is fixed.

@@ -1,4 +1,4 @@
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 import io.chronik.log.config.TailOptions;
 import java.nio.file.Path;

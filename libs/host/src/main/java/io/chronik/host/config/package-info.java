@@ -8,6 +8,6 @@
 /// - `validation` checks settings against each other, and dynamic changes against the running node.
 /// - `sasl` parses each listener's SASL and JAAS configuration.
 @NullMarked
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.chronik.server.files;
+package io.chronik.host.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.chronik.server.isolation;
+package io.chronik.host.isolation;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.chronik.server.isolation;
+package io.chronik.host.isolation;
 
 import org.apache.kafka.common.errors.ApiException;
 

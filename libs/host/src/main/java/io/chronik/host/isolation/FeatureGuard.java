@@ -1,6 +1,6 @@
-package io.chronik.server.isolation;
+package io.chronik.host.isolation;
 
-import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.host.logging.RateLimitedLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.chronik.server.lane;
+package io.chronik.host.lane;
 
 import io.chronik.base.Lane;
 import java.util.Objects;

@@ -1,7 +1,7 @@
-package io.chronik.server.lane;
+package io.chronik.host.lane;
 
 import io.chronik.base.Lane;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,4 +1,4 @@
-package io.chronik.server.lane;
+package io.chronik.host.lane;
 
 /// The sizes of the thread pools that grow with the machine (`docs/design/requests.md`). A pool starts a
 /// thread only when it has work for it.

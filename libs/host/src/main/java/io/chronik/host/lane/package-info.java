@@ -3,6 +3,6 @@
 ///
 /// Start reading at [CallerRunsLane], then [Lanes]. [ThreadCounts] sizes the pools by the machine.
 @NullMarked
-package io.chronik.server.lane;
+package io.chronik.host.lane;
 
 import org.jspecify.annotations.NullMarked;

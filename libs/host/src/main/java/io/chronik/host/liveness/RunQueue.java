@@ -1,4 +1,4 @@
-package io.chronik.server.liveness;
+package io.chronik.host.liveness;
 
 import java.io.FileInputStream;
 import java.io.IOException;

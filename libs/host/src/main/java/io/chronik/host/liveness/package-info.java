@@ -4,6 +4,6 @@
 ///
 /// Start reading at [LoadMonitor].
 @NullMarked
-package io.chronik.server.liveness;
+package io.chronik.host.liveness;
 
 import org.jspecify.annotations.NullMarked;

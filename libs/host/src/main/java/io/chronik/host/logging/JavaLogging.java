@@ -1,4 +1,4 @@
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 import java.util.logging.Handler;
 import java.util.logging.Level;

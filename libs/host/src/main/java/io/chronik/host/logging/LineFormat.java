@@ -1,4 +1,4 @@
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 

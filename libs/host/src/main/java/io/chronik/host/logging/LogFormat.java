@@ -1,4 +1,4 @@
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 /// The system properties and environment variables that [LogSetUp] reads. Logs go to stderr, because stdout is for
 /// the banner, the ready line and the output of commands.

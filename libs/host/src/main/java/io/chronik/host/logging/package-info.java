@@ -3,6 +3,6 @@
 ///
 /// Start reading at [LogSetUp].
 @NullMarked
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 import org.jspecify.annotations.NullMarked;

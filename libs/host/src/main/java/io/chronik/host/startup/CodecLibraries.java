@@ -1,4 +1,4 @@
-package io.chronik.server.startup;
+package io.chronik.host.startup;
 
 import java.io.IOException;
 import java.io.InputStream;

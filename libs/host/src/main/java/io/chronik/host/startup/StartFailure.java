@@ -1,4 +1,4 @@
-package io.chronik.server.startup;
+package io.chronik.host.startup;
 
 /// Why a node could not start: one line that says what to do.
 public final class StartFailure extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.chronik.server.text;
+package io.chronik.host.text;
 
 /// Strips the invisible characters that come with text copied from web pages and documents: all kinds of spaces,
 /// and zero-width marks.

@@ -1,4 +1,4 @@
-package io.chronik.server.text;
+package io.chronik.host.text;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

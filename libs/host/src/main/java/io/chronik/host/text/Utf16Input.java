@@ -1,4 +1,4 @@
-package io.chronik.server.text;
+package io.chronik.host.text;
 
 import java.io.IOException;
 import java.io.InputStream;

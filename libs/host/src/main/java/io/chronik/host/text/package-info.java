@@ -3,6 +3,6 @@
 ///
 /// Start reading at [PropertiesFile].
 @NullMarked
-package io.chronik.server.text;
+package io.chronik.host.text;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;

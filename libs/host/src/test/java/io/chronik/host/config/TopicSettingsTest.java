@@ -1,12 +1,12 @@
-package io.chronik.server.config;
+package io.chronik.host.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;

@@ -1,4 +1,4 @@
-package io.chronik.server.lane;
+package io.chronik.host.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package io.chronik.server.liveness;
+package io.chronik.host.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Lane;
-import io.chronik.server.lane.VirtualTime;
+import io.chronik.host.lane.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.chronik.server.startup;
+package io.chronik.host.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;

@@ -1,4 +1,4 @@
-package io.chronik.server.text;
+package io.chronik.host.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.text.PropertiesFile.Entry;
+import io.chronik.host.text.PropertiesFile.Entry;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

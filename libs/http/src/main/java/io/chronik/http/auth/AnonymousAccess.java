@@ -1,10 +1,10 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.protocol.Request.Client;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.protocol.Request.Client;
 import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

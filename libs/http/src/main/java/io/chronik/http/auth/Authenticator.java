@@ -1,10 +1,10 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.http.auth.HttpCredentials.Login;
-import io.chronik.server.http.auth.UserDirectory.User;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Pause;
-import io.chronik.server.http.protocol.Request;
+import io.chronik.http.auth.HttpCredentials.Login;
+import io.chronik.http.auth.UserDirectory.User;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Pause;
+import io.chronik.http.protocol.Request;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// Identifies a program that sends its credentials with every request: a password or a delegation token as Basic,

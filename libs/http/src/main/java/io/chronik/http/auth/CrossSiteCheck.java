@@ -1,8 +1,8 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import java.util.Locale;
 
 /// Protects against cross-site request forgery (CSRF). Another web site can make a browser send requests to this port,

@@ -1,6 +1,6 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.config.HttpConfig;
+import io.chronik.host.config.HttpConfig;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

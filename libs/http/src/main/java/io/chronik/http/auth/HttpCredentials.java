@@ -1,7 +1,7 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.protocol.Request;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.http.protocol.Request;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

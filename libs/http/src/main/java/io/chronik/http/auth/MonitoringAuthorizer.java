@@ -1,4 +1,4 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 /// Decides who may read the monitoring routes, which reveal the names of topics and groups. Thread-safe; may block.
 @FunctionalInterface

@@ -1,8 +1,8 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.http.auth.HttpCredentials.Login;
+import io.chronik.http.auth.HttpCredentials.Login;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
-import io.chronik.server.http.auth.UserDirectory.User;
+import io.chronik.http.auth.UserDirectory.User;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -4,6 +4,6 @@
 /// DNS rebinding and cross-site request forgery. The security feature supplies the [UserDirectory] and the
 /// [MonitoringAuthorizer]. Start reading at [Authenticator].
 @NullMarked
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 import org.jspecify.annotations.NullMarked;

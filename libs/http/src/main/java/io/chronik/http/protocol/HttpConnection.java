@@ -1,8 +1,8 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
-import io.chronik.server.http.protocol.HttpPort.Limits;
-import io.chronik.server.http.protocol.HttpPort.Shared;
-import io.chronik.server.net.tls.Encryption.Mode;
+import io.chronik.http.protocol.HttpPort.Limits;
+import io.chronik.http.protocol.HttpPort.Shared;
+import io.chronik.net.tls.Encryption.Mode;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,4 +1,4 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;

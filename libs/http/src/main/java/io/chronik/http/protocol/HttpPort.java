@@ -1,10 +1,10 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.listener.CustomProtocolListener;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.TlsRejections;
-import io.chronik.server.net.transport.BindFailure;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.listener.CustomProtocolListener;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.TlsRejections;
+import io.chronik.net.transport.BindFailure;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;

@@ -1,4 +1,4 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;

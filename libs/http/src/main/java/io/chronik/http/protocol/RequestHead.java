@@ -1,4 +1,4 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import static java.util.Objects.requireNonNullElse;
 

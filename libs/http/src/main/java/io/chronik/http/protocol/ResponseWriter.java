@@ -1,4 +1,4 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;

@@ -1,7 +1,7 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
-import io.chronik.server.config.HttpConfig.Subnet;
-import io.chronik.server.http.protocol.Request.Client;
+import io.chronik.host.config.HttpConfig.Subnet;
+import io.chronik.http.protocol.Request.Client;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.util.ArrayList;

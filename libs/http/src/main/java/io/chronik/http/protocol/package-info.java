@@ -3,6 +3,6 @@
 /// It enforces the limits on request size, time and connections, and knows nothing about routes or users. It relies on
 /// `net` for the socket and TLS. Start reading at [HttpPort], then `HttpConnection`.
 @NullMarked
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import org.jspecify.annotations.NullMarked;

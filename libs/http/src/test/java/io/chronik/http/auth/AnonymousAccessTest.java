@@ -1,10 +1,10 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

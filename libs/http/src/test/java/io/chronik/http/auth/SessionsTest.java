@@ -1,4 +1,4 @@
-package io.chronik.server.http.auth;
+package io.chronik.http.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,12 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.protocol.Request.Client;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.protocol.Request.Client;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 /// The peer sent bytes that are not a valid frame for this listener, and the connection is closed. The message is
 /// constant text for the log.

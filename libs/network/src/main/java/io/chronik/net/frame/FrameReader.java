@@ -1,6 +1,6 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
-import io.chronik.server.net.NetworkSettings;
+import io.chronik.net.NetworkSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;

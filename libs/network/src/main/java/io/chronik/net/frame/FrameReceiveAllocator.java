@@ -1,4 +1,4 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

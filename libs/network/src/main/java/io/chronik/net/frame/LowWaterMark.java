@@ -1,4 +1,4 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;

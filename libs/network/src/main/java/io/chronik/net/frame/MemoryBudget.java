@@ -1,4 +1,4 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

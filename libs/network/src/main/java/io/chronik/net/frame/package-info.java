@@ -3,6 +3,6 @@
 ///
 /// Start reading at [FrameReader].
 @NullMarked
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,9 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.net.ConnectionAuthenticator;
 import java.net.InetAddress;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;

@@ -1,6 +1,6 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.ClientConnection.CloseEvent;
+import io.chronik.net.ClientConnection.CloseEvent;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.slf4j.Logger;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.ClientConnection;
+import io.chronik.net.ClientConnection;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

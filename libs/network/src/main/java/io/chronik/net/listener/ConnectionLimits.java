@@ -1,6 +1,6 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.MaxConnectionsPerIp;
+import io.chronik.net.MaxConnectionsPerIp;
 import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

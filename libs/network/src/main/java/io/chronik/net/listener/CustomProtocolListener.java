@@ -1,13 +1,13 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.TlsDetector;
-import io.chronik.server.net.tls.TlsHandshake;
-import io.chronik.server.net.tls.TlsHandshakeContext;
-import io.chronik.server.net.tls.TlsRejections;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.EventLoops;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.TlsDetector;
+import io.chronik.net.tls.TlsHandshake;
+import io.chronik.net.tls.TlsHandshakeContext;
+import io.chronik.net.tls.TlsRejections;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,7 +1,7 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import io.chronik.base.Wakeups;
-import io.chronik.server.net.NetworkSettings;
+import io.chronik.net.NetworkSettings;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.HashSet;

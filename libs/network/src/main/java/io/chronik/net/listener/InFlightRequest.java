@@ -1,12 +1,12 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.frame.FrameReader.Frame;
-import io.chronik.server.net.response.ErrorResponses;
-import io.chronik.server.net.response.RequestOutcome;
-import io.chronik.server.net.response.ResponseEncoder;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.frame.FrameReader.Frame;
+import io.chronik.net.response.ErrorResponses;
+import io.chronik.net.response.RequestOutcome;
+import io.chronik.net.response.ResponseEncoder;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.ApiException;

@@ -1,20 +1,20 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.chronik.base.Wakeups;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.frame.BadFrame;
-import io.chronik.server.net.frame.FrameReader;
-import io.chronik.server.net.frame.FrameReader.Frame;
-import io.chronik.server.net.frame.LowWaterMark;
-import io.chronik.server.net.frame.MemoryBudget;
-import io.chronik.server.net.listener.RequestParser.BadRequest;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.frame.BadFrame;
+import io.chronik.net.frame.FrameReader;
+import io.chronik.net.frame.FrameReader.Frame;
+import io.chronik.net.frame.LowWaterMark;
+import io.chronik.net.frame.MemoryBudget;
+import io.chronik.net.listener.RequestParser.BadRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;

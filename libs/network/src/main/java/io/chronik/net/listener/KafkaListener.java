@@ -1,17 +1,17 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.ConnectionAdmission;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.frame.FrameReceiveAllocator;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.TlsDetector;
-import io.chronik.server.net.tls.TlsHandshake;
-import io.chronik.server.net.tls.TlsHandshakeContext;
-import io.chronik.server.net.tls.TlsRejections;
-import io.chronik.server.net.transport.BoundPort;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.ConnectionAdmission;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.frame.FrameReceiveAllocator;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.TlsDetector;
+import io.chronik.net.tls.TlsHandshake;
+import io.chronik.net.tls.TlsHandshakeContext;
+import io.chronik.net.tls.TlsRejections;
+import io.chronik.net.transport.BoundPort;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;

@@ -1,8 +1,8 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.ConnectionAdmission;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.tls.Encryption;
+import io.chronik.net.ConnectionAdmission;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.tls.Encryption;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// The security configuration of a listener. Immutable.

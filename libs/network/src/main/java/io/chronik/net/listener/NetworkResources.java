@@ -1,8 +1,8 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.frame.MemoryBudget;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.frame.MemoryBudget;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 

@@ -1,11 +1,11 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.response.ErrorMessages;
-import io.chronik.server.net.response.ErrorResponses;
-import io.chronik.server.net.response.RequestOutcome;
-import io.chronik.server.net.response.ResponseEncoder;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.response.ErrorMessages;
+import io.chronik.net.response.ErrorResponses;
+import io.chronik.net.response.RequestOutcome;
+import io.chronik.net.response.ResponseEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

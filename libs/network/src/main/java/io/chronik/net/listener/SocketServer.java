@@ -1,11 +1,11 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.BoundPort;
-import io.chronik.server.net.transport.EventLoops;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.BoundPort;
+import io.chronik.net.transport.EventLoops;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.List;

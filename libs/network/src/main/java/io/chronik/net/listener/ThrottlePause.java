@@ -1,4 +1,4 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;

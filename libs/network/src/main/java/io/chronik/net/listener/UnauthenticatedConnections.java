@@ -1,4 +1,4 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -5,6 +5,6 @@
 /// [InFlightRequest] and [ResponseQueue]. Relies on `net.frame`, `net.tls`, `net.response` and `net.transport`, and
 /// knows no API except for the framing of Produce and ApiVersions.
 @NullMarked
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import org.jspecify.annotations.NullMarked;

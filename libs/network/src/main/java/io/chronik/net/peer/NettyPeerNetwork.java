@@ -1,10 +1,10 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.net.tls.OutboundTls;
-import io.chronik.server.net.transport.Dialer;
-import io.chronik.server.net.transport.EventLoops;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.net.tls.OutboundTls;
+import io.chronik.net.transport.Dialer;
+import io.chronik.net.transport.EventLoops;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.util.Optional;
 
 /// Looks up the internal listeners of other nodes. Thread-safe.

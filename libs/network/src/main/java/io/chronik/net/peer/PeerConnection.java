@@ -1,4 +1,4 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
+import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.SystemError;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.net.transport.Dialer;
-import io.chronik.server.net.transport.OutboundConnection;
+import io.chronik.net.transport.Dialer;
+import io.chronik.net.transport.OutboundConnection;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import io.chronik.base.Lane;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;

@@ -1,4 +1,4 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import java.util.EnumMap;
 import java.util.Map;

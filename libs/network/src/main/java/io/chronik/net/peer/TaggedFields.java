@@ -1,4 +1,4 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;

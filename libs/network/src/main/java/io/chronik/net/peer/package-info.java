@@ -3,6 +3,6 @@
 ///
 /// Start reading at [PeerNetwork], then [PeerLink]. Relies on `net.transport`.
 @NullMarked
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import java.lang.reflect.Method;
 import java.util.Collection;

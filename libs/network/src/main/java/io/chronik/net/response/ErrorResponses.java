@@ -1,6 +1,6 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
-import io.chronik.server.isolation.FeatureFailure;
+import io.chronik.host.isolation.FeatureFailure;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.errors.ApiException;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import io.netty.buffer.ByteBuf;
 import org.apache.kafka.common.requests.AbstractResponse;

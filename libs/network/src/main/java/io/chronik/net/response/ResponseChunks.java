@@ -1,4 +1,4 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.NotLoaded;

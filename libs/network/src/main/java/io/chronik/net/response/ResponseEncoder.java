@@ -1,7 +1,7 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import io.chronik.log.read.LogSlice;
-import io.chronik.server.net.response.ResponseChunks.Insertion;
+import io.chronik.net.response.ResponseChunks.Insertion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;

@@ -3,6 +3,6 @@
 ///
 /// Start reading at [ResponseEncoder]. Relies on the log's `LogSlice`, which must be closed exactly once.
 @NullMarked
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;

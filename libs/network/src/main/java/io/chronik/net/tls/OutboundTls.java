@@ -1,6 +1,6 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
-import io.chronik.server.net.tls.Encryption.Mode;
+import io.chronik.net.tls.Encryption.Mode;
 import io.netty.handler.ssl.SslContext;
 import javax.net.ssl.SSLSession;
 

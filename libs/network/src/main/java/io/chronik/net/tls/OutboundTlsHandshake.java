@@ -1,6 +1,6 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
-import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;

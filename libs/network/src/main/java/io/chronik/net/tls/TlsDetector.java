@@ -1,8 +1,8 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.chronik.server.net.tls.Encryption.Mode;
+import io.chronik.net.tls.Encryption.Mode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
 /// The state that all TLS handshakes of a listener share.
 ///

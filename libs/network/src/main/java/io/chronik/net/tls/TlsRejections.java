@@ -1,7 +1,7 @@
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.NetworkMeter;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.NetworkMeter;
 import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,6 +4,6 @@
 ///
 /// Start reading at [TlsDetector], then [TlsHandshake].
 @NullMarked
-package io.chronik.server.net.tls;
+package io.chronik.net.tls;
 
 import org.jspecify.annotations.NullMarked;

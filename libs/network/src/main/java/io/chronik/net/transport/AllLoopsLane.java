@@ -1,4 +1,4 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
 import io.chronik.base.Lane;
 import java.util.List;

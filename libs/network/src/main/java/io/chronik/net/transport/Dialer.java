@@ -1,7 +1,7 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 
 /// A lane that opens outbound connections and delivers their events.
 public interface Dialer extends Lane {

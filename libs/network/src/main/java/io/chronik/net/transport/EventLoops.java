@@ -1,7 +1,7 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
 import io.chronik.base.Lane;
-import io.chronik.server.net.tls.OutboundTls;
+import io.chronik.net.tls.OutboundTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

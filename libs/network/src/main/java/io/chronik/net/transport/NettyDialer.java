@@ -1,8 +1,8 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.tls.OutboundTls;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.tls.OutboundTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,13 +1,13 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.net.frame.BadFrame;
-import io.chronik.server.net.frame.FrameReader;
-import io.chronik.server.net.frame.FrameReceiveAllocator;
-import io.chronik.server.net.frame.MemoryBudget;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.OutboundTls;
-import io.chronik.server.net.tls.OutboundTlsHandshake;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.net.frame.BadFrame;
+import io.chronik.net.frame.FrameReader;
+import io.chronik.net.frame.FrameReceiveAllocator;
+import io.chronik.net.frame.MemoryBudget;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.OutboundTls;
+import io.chronik.net.tls.OutboundTlsHandshake;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

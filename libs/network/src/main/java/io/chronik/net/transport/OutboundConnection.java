@@ -1,4 +1,4 @@
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,6 @@
 /// Start reading at [EventLoops]. Relies on `net.frame` and `net.tls`; `server.peer` builds requests and responses
 /// on top.
 @NullMarked
-package io.chronik.server.net.transport;
+package io.chronik.net.transport;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package io.chronik.server.net.frame;
+package io.chronik.net.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.frame.FrameReader.Frame;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.frame.FrameReader.Frame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

@@ -1,9 +1,9 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RequestHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.SecurityProtocol;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,8 +1,8 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.listener.UnauthenticatedConnections.Entry;
+import io.chronik.net.listener.UnauthenticatedConnections.Entry;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

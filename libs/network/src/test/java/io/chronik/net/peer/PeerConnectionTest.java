@@ -1,13 +1,13 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.ScriptedDialer.ScriptedWire;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.ScriptedDialer.ScriptedWire;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;

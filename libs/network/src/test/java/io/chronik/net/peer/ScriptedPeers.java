@@ -1,8 +1,8 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.chronik.server.net.response;
+package io.chronik.net.response;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.chronik.server.authorization;
+package io.chronik.api.authorization;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -26,7 +26,7 @@ public record AdminChange(String what, Errors error, List<Detail> details) {
         return new AdminChange(what, error, more);
     }
 
-    boolean mayHaveHappened() {
+    public boolean mayHaveHappened() {
         return error == Errors.NONE || isUncertain(error);
     }
 

@@ -1,7 +1,7 @@
-package io.chronik.server.authorization;
+package io.chronik.api.authorization;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;

@@ -1,4 +1,4 @@
-package io.chronik.server.authorization;
+package io.chronik.api.authorization;
 
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;

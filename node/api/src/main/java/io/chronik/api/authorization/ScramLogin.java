@@ -1,4 +1,4 @@
-package io.chronik.server.security;
+package io.chronik.api.authorization;
 
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.security.scram.ScramCredential;

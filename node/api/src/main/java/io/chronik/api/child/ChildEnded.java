@@ -1,4 +1,4 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 /// A child process ended, or could not start, before it responded. The message says why, as a clause.
 public final class ChildEnded extends RuntimeException {

@@ -1,6 +1,6 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,4 +1,4 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 import java.io.File;
 import java.io.IOException;

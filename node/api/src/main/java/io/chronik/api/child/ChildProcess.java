@@ -1,13 +1,13 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.extension.RecordCodec;
-import io.chronik.server.isolation.Causes;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.memory.ResidentMemory;
+import io.chronik.api.memory.ResidentMemory;
+import io.chronik.host.isolation.Causes;
+import io.chronik.host.isolation.FeatureGuard;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,4 +1,4 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.chronik.admin.Failure;
 import io.chronik.admin.extension.RecordCodec;
-import io.chronik.server.isolation.Causes;
+import io.chronik.host.isolation.Causes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,13 +1,13 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.impersonation.Impersonation;
-import io.chronik.server.impersonation.InternalClient;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.tls.InterNodeTls;
-import io.chronik.server.tls.InvalidKeysException;
-import io.chronik.server.tls.KeyMaterial;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.client.Impersonation;
+import io.chronik.api.client.InternalClient;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.tls.Encryption;
+import io.chronik.tls.InterNodeTls;
+import io.chronik.tls.InvalidKeysException;
+import io.chronik.tls.KeyMaterial;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -1,4 +1,4 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

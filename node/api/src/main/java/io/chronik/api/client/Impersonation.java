@@ -1,4 +1,4 @@
-package io.chronik.server.impersonation;
+package io.chronik.api.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,7 +21,7 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
     private static final String PREFIX = "chronik-for-";
     private static final HexFormat HEX = HexFormat.of();
 
-    boolean isOfNode() {
+    public boolean isOfNode() {
         return principal.equals(OF_NODE.principal);
     }
 
@@ -30,7 +30,7 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
                 + HEX.formatHex(principal.toString().getBytes(UTF_8)) + "-" + client;
     }
 
-    static Optional<Impersonation> of(@Nullable String clientId) {
+    public static Optional<Impersonation> of(@Nullable String clientId) {
         if (clientId == null || !clientId.startsWith(PREFIX)) return Optional.empty();
         String[] parts = clientId.substring(PREFIX.length()).split("-", 3);
         if (parts.length < 3) return Optional.empty();

@@ -1,10 +1,10 @@
-package io.chronik.server.impersonation;
+package io.chronik.api.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.tls.InterNodeTls;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.tls.Encryption;
+import io.chronik.tls.InterNodeTls;
 import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.chronik.server.extension;
+package io.chronik.api.extension;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.extension.MalformedMessage;
@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Turns the failures of extension requests into error responses.
-final class ExtensionErrors {
+public final class ExtensionErrors {
     private static final Logger LOG = LoggerFactory.getLogger(ExtensionErrors.class);
 
     /// A string of the protocol has at most 32,767 bytes, and a character up to three.
@@ -21,7 +21,7 @@ final class ExtensionErrors {
     private ExtensionErrors() {}
 
     /// @throws InvalidRequestException if the request cannot be read
-    static <Q> Q requestIn(Extension<Q, ?> extension, DescribeClusterRequestData carrier) {
+    public static <Q> Q requestIn(Extension<Q, ?> extension, DescribeClusterRequestData carrier) {
         try {
             return extension.requestIn(carrier);
         } catch (MalformedMessage e) {
@@ -31,7 +31,7 @@ final class ExtensionErrors {
     }
 
     /// Any failure other than an `ApiException` is a bug. It is logged, and its message stays on the node.
-    static DescribeClusterResponseData responseOf(Throwable failure) {
+    public static DescribeClusterResponseData responseOf(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (!(cause instanceof ApiException)) {

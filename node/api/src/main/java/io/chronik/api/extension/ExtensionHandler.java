@@ -1,13 +1,13 @@
-package io.chronik.server.extension;
+package io.chronik.api.extension;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.response.ErrorResponses;
-import io.chronik.server.security.NodeSecurity;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ClientSecurity;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.errors.ApiException;
@@ -27,11 +27,11 @@ final class ExtensionHandler<Q, A> implements ApiHandler {
     private static final int MAX_CONCURRENT = 64;
 
     private final SenderService<Q, A> service;
-    private final NodeSecurity security;
+    private final ClientSecurity security;
     private final FeatureGuard guard;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-    ExtensionHandler(SenderService<Q, A> service, NodeSecurity security, FeatureGuard guard) {
+    ExtensionHandler(SenderService<Q, A> service, ClientSecurity security, FeatureGuard guard) {
         this.service = service;
         this.security = security;
         this.guard = guard;

@@ -1,7 +1,7 @@
-package io.chronik.server.extension;
+package io.chronik.api.extension;
 
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.ResourcePermission;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ResourcePermission;
 import org.apache.kafka.common.errors.ApiException;
 
 /// A [SenderService] that needs only the sender's permissions.

@@ -1,12 +1,12 @@
-package io.chronik.server.extension;
+package io.chronik.api.extension;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.ServiceCluster;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.response.ErrorResponses;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.response.ErrorResponses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purp
     }
 
     /// The same, but `local` serves a request to this node. It may block.
-    public CompletableFuture<A> send(ClusterContext cluster, int nodeId, Q request, Function<Q, A> local) {
+    public CompletableFuture<A> send(ServiceCluster cluster, int nodeId, Q request, Function<Q, A> local) {
         return nodeId == cluster.nodeId()
                 ? CompletableFuture.supplyAsync(() -> local.apply(request), Thread::startVirtualThread)
                 : send(cluster.peers(), nodeId, request);
@@ -59,7 +59,7 @@ public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purp
     }
 
     /// Asks all nodes at once. Blocks, and throws what `local` throws.
-    public Responses<A> sendToAll(ClusterContext cluster, Q request, Function<Q, A> local) {
+    public Responses<A> sendToAll(ServiceCluster cluster, Q request, Function<Q, A> local) {
         Map<Integer, CompletableFuture<Optional<A>>> sent = new TreeMap<>();
         for (NodeImage node : cluster.metadata().image().nodes().values()) {
             if (node.id() == cluster.nodeId()) continue;

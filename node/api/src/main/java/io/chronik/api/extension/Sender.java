@@ -1,8 +1,8 @@
-package io.chronik.server.extension;
+package io.chronik.api.extension;
 
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.net.ClientConnection;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.net.ClientConnection;
 
 /// The client that sent the request of an extension.
 public record Sender(Caller caller, ClientPermissions permissions, ClientConnection connection) {}

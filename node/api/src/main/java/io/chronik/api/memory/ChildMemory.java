@@ -1,9 +1,9 @@
-package io.chronik.server.memory;
+package io.chronik.api.memory;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.memory.ProcessBudget.Admission;
-import io.chronik.server.memory.ProcessBudget.Child;
-import io.chronik.server.memory.ProcessBudget.Share;
+import io.chronik.api.memory.ProcessBudget.Admission;
+import io.chronik.api.memory.ProcessBudget.Child;
+import io.chronik.api.memory.ProcessBudget.Share;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,7 +39,7 @@ public final class ChildMemory {
     private boolean hasWarned;
 
     /// `residentBytes` measures the process with a pid.
-    ChildMemory(ProcessBudget budget, LongFunction<OptionalLong> residentBytes) {
+    public ChildMemory(ProcessBudget budget, LongFunction<OptionalLong> residentBytes) {
         this.residentBytes = residentBytes;
         this.budget = budget;
         warnOfOvercommit();
@@ -89,7 +89,7 @@ public final class ChildMemory {
         return waiting.stream().filter(each -> each.child == child).count();
     }
 
-    synchronized Optional<String> overcommit() {
+    public synchronized Optional<String> overcommit() {
         return budget.overcommit(granted.stream()
                 .filter(each -> !each.isLoan)
                 .map(Reservation::share)

@@ -1,4 +1,4 @@
-package io.chronik.server.memory;
+package io.chronik.api.memory;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.chronik.server.memory;
+package io.chronik.api.memory;
 
 import java.io.IOException;
 import java.nio.file.Files;

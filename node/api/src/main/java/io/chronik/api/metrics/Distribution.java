@@ -1,4 +1,4 @@
-package io.chronik.server.metrics;
+package io.chronik.api.metrics;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,7 +31,7 @@ public final class Distribution {
         sum.add(value);
     }
 
-    long sum() {
+    public long sum() {
         return sum.sum();
     }
 
@@ -40,14 +40,14 @@ public final class Distribution {
     }
 
     /// One more than there are bounds.
-    long[] counts() {
+    public long[] counts() {
         long[] now = new long[counts.length];
         for (int i = 0; i < now.length; i++) now[i] = counts[i].sum();
         return now;
     }
 
     /// The value below which `quantile` of `counts` lie, interpolated within its bucket; 0 when there are none.
-    double quantile(double quantile, long[] now) {
+    public double quantile(double quantile, long[] now) {
         long total = Arrays.stream(now).sum();
         double rank = quantile * total;
         long below = 0;

@@ -1,4 +1,4 @@
-package io.chronik.server.metrics;
+package io.chronik.api.metrics;
 
 /// Adds a feature's samples to a scrape. Called on an HTTP thread, possibly by several scrapes at once; may block
 /// briefly.

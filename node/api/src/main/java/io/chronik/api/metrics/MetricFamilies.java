@@ -1,4 +1,4 @@
-package io.chronik.server.metrics;
+package io.chronik.api.metrics;
 
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -57,14 +57,14 @@ public final class MetricFamilies {
 
     /// The series of a summary, with quantiles since the start of the process.
     @FunctionalInterface
-    interface SummaryFamily {
+    public interface SummaryFamily {
         void add(Distribution values, String labelValue);
     }
 
     private final List<Definition> definitions = new ArrayList<>();
     private final List<Supplier<MetricSnapshot>> snapshots = new ArrayList<>();
 
-    MetricFamilies() {}
+    public MetricFamilies() {}
 
     public Family gauge(String name, String help, String... labelNames) {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
@@ -90,7 +90,7 @@ public final class MetricFamilies {
     }
 
     /// A gauge whose series all have the value 1. `name` is without `_info`, which is appended.
-    Family info(String name, String help, String... labelNames) {
+    public Family info(String name, String help, String... labelNames) {
         InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(help);
         declare(new Definition(name + "_info", "gauge", List.of(labelNames), help), info::build);
         return new Family(
@@ -100,7 +100,7 @@ public final class MetricFamilies {
     }
 
     /// The values of a distribution are divided by `perUnit`.
-    SummaryFamily summary(String name, String help, double perUnit, String labelName) {
+    public SummaryFamily summary(String name, String help, double perUnit, String labelName) {
         SummarySnapshot.Builder summary = SummarySnapshot.builder().name(name).help(help);
         declare(new Definition(name, "summary", List.of(labelName), help), summary::build);
         return (values, labelValue) -> {
@@ -139,18 +139,18 @@ public final class MetricFamilies {
     }
 
     /// Adds nothing if `collector` throws, or if its samples are invalid, which shows only when they are built.
-    void addAllOrNone(MetricCollector collector) {
+    public void addAllOrNone(MetricCollector collector) {
         MetricFamilies own = new MetricFamilies();
         collector.collect(own);
         for (MetricSnapshot snapshot : own.build()) snapshots.add(() -> snapshot);
         definitions.addAll(own.definitions);
     }
 
-    List<Definition> definitions() {
+    public List<Definition> definitions() {
         return List.copyOf(definitions);
     }
 
-    MetricSnapshots build() {
+    public MetricSnapshots build() {
         return new MetricSnapshots(snapshots.stream()
                 .map(Supplier::get)
                 .filter(snapshot -> !snapshot.getDataPoints().isEmpty())

@@ -1,4 +1,4 @@
-package io.chronik.server.api.records;
+package io.chronik.api.records;
 
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.ClusterImage;

@@ -1,4 +1,4 @@
-package io.chronik.server.holds;
+package io.chronik.api.records;
 
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
@@ -32,6 +32,14 @@ public interface HoldSource {
     /// which never fails, and runs its result afterwards.
     default CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
         return CompletableFuture.completedFuture(() -> {});
+    }
+
+    /// Joins the responses of several holders.
+    static CompletableFuture<List<Hold>> allOf(List<CompletableFuture<List<Hold>>> parts) {
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> parts.stream()
+                        .flatMap(part -> part.resultNow().stream())
+                        .toList());
     }
 
     enum Cause {

@@ -1,6 +1,6 @@
-package io.chronik.server.api;
+package io.chronik.api.request;
 
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.UnsupportedVersionException;

@@ -1,4 +1,4 @@
-package io.chronik.server.api;
+package io.chronik.api.request;
 
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.OffsetOutOfRange;

@@ -1,11 +1,11 @@
-package io.chronik.server.child;
+package io.chronik.api.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.isolation.FeatureGuard;
+import io.chronik.host.isolation.FeatureGuard;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;

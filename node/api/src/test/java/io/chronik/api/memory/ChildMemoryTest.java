@@ -1,13 +1,13 @@
-package io.chronik.server.memory;
+package io.chronik.api.memory;
 
-import static io.chronik.server.memory.ProcessBudget.Child.COPIER;
-import static io.chronik.server.memory.ProcessBudget.Child.QUERY;
-import static io.chronik.server.memory.ProcessBudget.Child.SEARCH;
+import static io.chronik.api.memory.ProcessBudget.Child.COPIER;
+import static io.chronik.api.memory.ProcessBudget.Child.QUERY;
+import static io.chronik.api.memory.ProcessBudget.Child.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.memory.ChildMemory.Reservation;
-import io.chronik.server.memory.ProcessBudget.Explicit;
+import io.chronik.api.memory.ChildMemory.Reservation;
+import io.chronik.api.memory.ProcessBudget.Explicit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

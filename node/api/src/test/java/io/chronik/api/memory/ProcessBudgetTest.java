@@ -1,13 +1,13 @@
-package io.chronik.server.memory;
+package io.chronik.api.memory;
 
-import static io.chronik.server.memory.ProcessBudget.Child.QUERY;
-import static io.chronik.server.memory.ProcessBudget.Child.SEARCH;
+import static io.chronik.api.memory.ProcessBudget.Child.QUERY;
+import static io.chronik.api.memory.ProcessBudget.Child.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.memory.ProcessBudget.Admission;
-import io.chronik.server.memory.ProcessBudget.Child;
-import io.chronik.server.memory.ProcessBudget.Explicit;
-import io.chronik.server.memory.ProcessBudget.Share;
+import io.chronik.api.memory.ProcessBudget.Admission;
+import io.chronik.api.memory.ProcessBudget.Child;
+import io.chronik.api.memory.ProcessBudget.Explicit;
+import io.chronik.api.memory.ProcessBudget.Share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

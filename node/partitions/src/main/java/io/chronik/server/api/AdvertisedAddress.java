@@ -1,6 +1,6 @@
 package io.chronik.server.api;
 
-import io.chronik.server.net.ClientConnection;
+import io.chronik.net.ClientConnection;
 import java.util.Optional;
 
 /// The address at which a client should reach a node: the one that it connected to, unless `advertised.listeners`

@@ -1,9 +1,10 @@
 package io.chronik.server.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.Apis.Range;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

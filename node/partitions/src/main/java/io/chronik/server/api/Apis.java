@@ -1,8 +1,9 @@
 package io.chronik.server.api;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.RequestHandler;
 import io.chronik.server.controller.ControllerRequests;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.RequestHandler;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.chronik.server.api;
 
+import io.chronik.api.request.ApiHandler;
 import java.util.Map;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 

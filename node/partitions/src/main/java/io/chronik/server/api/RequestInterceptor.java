@@ -1,6 +1,7 @@
 package io.chronik.server.api;
 
-import io.chronik.server.net.ClientRequest;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Sees every request of a listener before its handler, for instance to authorize it. Thread-safe.

@@ -1,7 +1,7 @@
 package io.chronik.server.api;
 
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.RequestHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Watches the requests of authenticated clients before they are authorized, and their responses as they are sent.

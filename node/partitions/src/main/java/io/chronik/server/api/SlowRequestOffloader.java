@@ -1,9 +1,10 @@
 package io.chronik.server.api;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.chronik.server.coordinator;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

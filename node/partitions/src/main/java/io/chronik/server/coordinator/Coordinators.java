@@ -1,10 +1,10 @@
 package io.chronik.server.coordinator;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.LeadershipListener;

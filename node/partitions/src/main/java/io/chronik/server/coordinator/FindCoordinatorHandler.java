@@ -1,10 +1,10 @@
 package io.chronik.server.coordinator;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

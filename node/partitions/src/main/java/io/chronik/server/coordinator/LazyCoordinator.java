@@ -4,7 +4,7 @@ import io.chronik.base.Lazy;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.ElectionListener;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;

@@ -2,14 +2,14 @@ package io.chronik.server.fetch;
 
 import static io.chronik.server.fetch.FetchResponder.respondWithError;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package io.chronik.server.fetch;
 
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;

@@ -1,7 +1,7 @@
 package io.chronik.server.fetch;
 
+import io.chronik.net.response.SliceRecords;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.net.response.SliceRecords;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;

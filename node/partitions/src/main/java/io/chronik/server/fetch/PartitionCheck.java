@@ -1,12 +1,12 @@
 package io.chronik.server.fetch;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.fetch.FetchTerms.Client;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.chronik.server.fetch;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -7,10 +8,9 @@ import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.response.SliceRecords;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.fetch.FetchTerms.Client;
-import io.chronik.server.net.response.SliceRecords;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.protocol.Errors;

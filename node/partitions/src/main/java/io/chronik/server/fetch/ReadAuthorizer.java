@@ -1,6 +1,6 @@
 package io.chronik.server.fetch;
 
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 
 /// Decides which topics a client may read. A fetch session outlives changes to the ACLs, so the fetch handler asks
 /// on every fetch.

@@ -1,9 +1,9 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.records.RemoteWaits;
 import io.chronik.server.fetch.PartitionReader.Outcome;
-import io.chronik.server.net.ClientRequest;
 import java.util.List;
 import java.util.concurrent.Executor;
 

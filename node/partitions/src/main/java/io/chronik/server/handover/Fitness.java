@@ -2,16 +2,16 @@ package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.lease.AppliedRoles;
 import io.chronik.server.lease.Lease;
 import io.chronik.server.lease.LeaseGate;
 import io.chronik.server.lease.VoterStatus;
-import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.Map;

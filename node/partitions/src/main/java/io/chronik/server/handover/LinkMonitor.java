@@ -2,11 +2,11 @@ package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.TaggedFields;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

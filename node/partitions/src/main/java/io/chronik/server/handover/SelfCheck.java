@@ -1,17 +1,17 @@
 package io.chronik.server.handover;
 
 import io.chronik.base.Lane;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeCondition;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.lease.Lease;
-import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

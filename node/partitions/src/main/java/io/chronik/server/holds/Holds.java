@@ -1,5 +1,6 @@
 package io.chronik.server.holds;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.log.LogStore;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -97,14 +98,6 @@ public final class Holds {
         return all;
     }
 
-    /// Joins the responses of several holders.
-    public static CompletableFuture<List<Hold>> allOf(List<CompletableFuture<List<Hold>>> parts) {
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> parts.stream()
-                        .flatMap(part -> part.resultNow().stream())
-                        .toList());
-    }
-
     private CompletableFuture<List<Hold>> collect(
             Partition partition, Deletion wanted, Function<HoldSource, CompletableFuture<List<Hold>>> ask) {
         if (wanted.isEmpty() || sources.isEmpty()) return HoldSource.NOTHING_HELD;
@@ -119,7 +112,7 @@ public final class Holds {
                 return List.of(Hold.unknown(source.name()));
             }));
         }
-        return allOf(parts)
+        return HoldSource.allOf(parts)
                 .thenApply(holds ->
                         holds.stream().filter(hold -> hold.binds(wanted)).toList());
     }

@@ -1,12 +1,12 @@
 package io.chronik.server.lease;
 
 import io.chronik.base.Lane;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.chronik.server.lease;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
 import io.chronik.server.api.RequestInterceptor;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;

@@ -1,6 +1,6 @@
 package io.chronik.server.lease;
 
-import io.chronik.server.net.response.RequestOutcome;
+import io.chronik.net.response.RequestOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

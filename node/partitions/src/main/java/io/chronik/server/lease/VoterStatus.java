@@ -1,10 +1,10 @@
 package io.chronik.server.lease;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.peer.TaggedFields;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.server.quorum.MetadataLog;
 import java.nio.ByteBuffer;
 import java.util.Optional;

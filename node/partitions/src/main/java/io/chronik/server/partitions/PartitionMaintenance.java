@@ -1,5 +1,6 @@
 package io.chronik.server.partitions;
 
+import io.chronik.api.records.HoldSource;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.Compaction;
@@ -10,7 +11,6 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
-import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
 import java.util.Collection;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.chronik.server.partitions;
 
+import io.chronik.api.records.HoldSource;
+import io.chronik.api.records.LocalReplicas;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
@@ -11,12 +13,12 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.partitions.ElrPolicy;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
 import io.chronik.server.holds.Holds;
 import io.chronik.server.quorum.AppliedImage;
-import io.chronik.server.quorum.ImageListener;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,7 +49,7 @@ import org.slf4j.LoggerFactory;
 /// Open replicas get their new assignments immediately. Work that touches the disk runs on the workers, as a chain
 /// of steps in image order, so a directory is always deleted before it is opened again. Lookups are safe on any
 /// thread.
-public final class PartitionRegistry implements ImageListener, AutoCloseable {
+public final class PartitionRegistry implements LocalReplicas, ImageListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRegistry.class);
     private static final int PARTITIONS_PER_STEP = 100;
 
@@ -115,6 +117,16 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return holds;
     }
 
+    @Override
+    public void addHoldSource(HoldSource source) {
+        holds().register(source);
+    }
+
+    @Override
+    public <T> Optional<T> remoteStorageAs(Class<T> type) {
+        return Optional.of(remoteStorage()).filter(type::isInstance).map(type::cast);
+    }
+
     /// Deletes the local segments of a trashed topic that are in the object store. Completes with the bytes freed.
     /// It is a step like the opening of a replica, so a restore waits for it.
     public CompletableFuture<Long> dropUploadedOfTrashed(Uuid topicId) {
@@ -129,6 +141,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return !partitions.containsKey(id) && !closing.contains(new StoredPartition(id.topicId(), id.partition()));
     }
 
+    @Override
     public Optional<Partition> find(TopicIdPartition id) {
         return Optional.ofNullable(partitions.get(id));
     }

@@ -1,5 +1,6 @@
 package io.chronik.server.repair;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
@@ -8,10 +9,9 @@ import io.chronik.log.repair.Patch;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.io.IOException;
 import java.nio.ByteBuffer;

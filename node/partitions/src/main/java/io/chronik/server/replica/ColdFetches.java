@@ -5,7 +5,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
-import io.chronik.server.net.response.SliceLoader;
+import io.chronik.net.response.SliceLoader;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;

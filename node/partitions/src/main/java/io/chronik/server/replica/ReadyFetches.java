@@ -1,13 +1,13 @@
 package io.chronik.server.replica;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.response.SliceRecords;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.net.response.SliceRecords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 package io.chronik.server.replica;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.ListValue;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.server.replica.ReplicationThrottle.Partitions;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.chronik.server.replica;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 

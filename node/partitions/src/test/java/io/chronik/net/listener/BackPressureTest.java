@@ -1,13 +1,13 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.transport.EventLoops;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.RawClient;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.transport.EventLoops;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.frame.BadFrame;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.RawClient;
+import io.chronik.net.frame.BadFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

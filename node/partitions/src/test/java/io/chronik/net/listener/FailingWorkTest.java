@@ -1,4 +1,4 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,9 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.net.RawClient;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.listener.RequestCorpus.Sample;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.RequestInterceptor;
@@ -28,9 +31,6 @@ import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.holds.NoHolds;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.listener.RequestCorpus.Sample;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.netty.buffer.ByteBuf;

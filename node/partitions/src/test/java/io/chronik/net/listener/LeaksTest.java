@@ -1,8 +1,8 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.RawClient;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.RawClient;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;

@@ -1,20 +1,20 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionAdmission;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.MaxConnectionsPerIp;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.EventLoops;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionAdmission;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.MaxConnectionsPerIp;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.RawClient;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.EventLoops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,10 +1,10 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.listener.RequestCorpus.Sample;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RawClient;
+import io.chronik.net.listener.RequestCorpus.Sample;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;

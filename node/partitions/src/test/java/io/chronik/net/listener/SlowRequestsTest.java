@@ -1,19 +1,19 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RawClient;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.EventLoops;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.api.SlowRequestOffloader;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.EventLoops;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

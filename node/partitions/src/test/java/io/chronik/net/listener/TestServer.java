@@ -1,15 +1,15 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RawClient;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.TestPorts;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.EventLoops;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.RequestInterceptor;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.TestPorts;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

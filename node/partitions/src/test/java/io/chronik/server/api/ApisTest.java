@@ -3,9 +3,9 @@ package io.chronik.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.api.Apis.Range;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;

@@ -2,6 +2,7 @@ package io.chronik.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ErrorMapping;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.protocol.Errors;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.coordinators.ElectionListener;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.config.LogSettings;
@@ -13,7 +14,6 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;
-import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.partitions.NoPeers;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.chronik.server.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.Lanes;
 import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
@@ -9,11 +10,10 @@ import io.chronik.log.TestLogs;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogSlice;
+import io.chronik.net.response.SliceRecords;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
-import io.chronik.server.lane.Lanes;
-import io.chronik.server.net.response.SliceRecords;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

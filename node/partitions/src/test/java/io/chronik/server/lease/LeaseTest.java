@@ -2,14 +2,14 @@ package io.chronik.server.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
 import io.chronik.server.quorum.ScriptedLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.host.lane.Lanes;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -18,7 +19,6 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
-import io.chronik.server.lane.Lanes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.chronik.server.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.host.lane.Lanes;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -13,7 +14,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.lane.Lanes;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

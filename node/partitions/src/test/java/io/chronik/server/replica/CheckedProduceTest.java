@@ -2,21 +2,21 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.records.BatchCheck;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.AppendResult.RecordError;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.ProduceHandler;
 import io.chronik.server.api.records.SilentMeter;
 import io.chronik.server.api.records.TransactionVerifier;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

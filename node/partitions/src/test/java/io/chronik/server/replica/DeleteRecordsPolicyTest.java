@@ -2,20 +2,20 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.TopicSettings;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.api.records.DeleteRecordsHandler;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.TopicSettings;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.holds.NoHolds;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.chronik.server.replica;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

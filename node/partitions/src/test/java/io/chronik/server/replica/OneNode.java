@@ -2,6 +2,7 @@ package io.chronik.server.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.ManualSyncer;
 import io.chronik.log.PartitionLog;
@@ -17,7 +18,6 @@ import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.lane.VirtualTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

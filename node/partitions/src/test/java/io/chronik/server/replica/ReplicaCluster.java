@@ -2,6 +2,7 @@ package io.chronik.server.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.host.lane.Lanes;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -16,7 +17,6 @@ import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerChannel;
-import io.chronik.server.lane.Lanes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

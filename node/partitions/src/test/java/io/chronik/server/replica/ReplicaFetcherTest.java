@@ -3,9 +3,9 @@ package io.chronik.server.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Wakeups;
+import io.chronik.net.peer.PeerConnection;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Partition;
-import io.chronik.server.peer.PeerConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

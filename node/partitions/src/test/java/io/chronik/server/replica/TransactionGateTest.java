@@ -3,11 +3,11 @@ package io.chronik.server.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.api.records.TransactionVerifier.Writer;
 import java.nio.file.Path;

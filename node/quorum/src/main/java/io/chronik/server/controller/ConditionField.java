@@ -3,7 +3,7 @@ package io.chronik.server.controller;
 import io.chronik.base.Tags;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeCondition;
-import io.chronik.server.peer.TaggedFields;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.chronik.server.controller;
 
 import io.chronik.base.Lane;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.chronik.server.controller;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.server.quorum.AppliedImage;
-import io.chronik.server.quorum.ImageListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.chronik.server.controller;
 
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;

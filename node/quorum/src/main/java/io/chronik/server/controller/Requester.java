@@ -1,7 +1,7 @@
 package io.chronik.server.controller;
 
 import io.chronik.base.Tags;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

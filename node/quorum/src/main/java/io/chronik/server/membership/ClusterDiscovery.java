@@ -1,9 +1,9 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.DynamicQuorum;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.DynamicQuorum;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.MetadataLog;

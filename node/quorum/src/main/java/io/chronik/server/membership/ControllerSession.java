@@ -1,16 +1,16 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeCondition;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.controller.ConditionField;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.chronik.server.membership;
 
-import io.chronik.server.config.DynamicQuorum;
-import io.chronik.server.config.DynamicQuorum.Role;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.DynamicQuorum;
+import io.chronik.host.config.DynamicQuorum.Role;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.directory.BootstrapNode;

@@ -1,10 +1,10 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Tags;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;

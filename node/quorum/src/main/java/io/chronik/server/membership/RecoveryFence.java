@@ -1,7 +1,7 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.QuorumId;
 import java.util.ArrayList;

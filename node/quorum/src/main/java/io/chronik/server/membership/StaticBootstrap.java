@@ -1,6 +1,6 @@
 package io.chronik.server.membership;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.directory.BootstrapNode;
 import io.chronik.server.quorum.directory.UnusableDataDirectory;

@@ -3,6 +3,7 @@ package io.chronik.server.quorum;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.source.ImageListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

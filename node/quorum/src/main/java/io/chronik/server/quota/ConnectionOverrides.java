@@ -1,6 +1,6 @@
 package io.chronik.server.quota;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;

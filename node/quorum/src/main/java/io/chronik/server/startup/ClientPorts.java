@@ -3,10 +3,10 @@ package io.chronik.server.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Lane;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.BoundPort;
-import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.net.transport.ReservedPort;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.BoundPort;
+import io.chronik.net.transport.EventLoops;
+import io.chronik.net.transport.ReservedPort;
 import java.util.HashMap;
 import java.util.Map;
 

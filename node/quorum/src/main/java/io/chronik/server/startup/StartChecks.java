@@ -1,10 +1,12 @@
 package io.chronik.server.startup;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.isolation.Causes;
-import io.chronik.server.net.transport.ReservedPort;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.isolation.Causes;
+import io.chronik.host.startup.CodecLibraries;
+import io.chronik.host.startup.StartFailure;
+import io.chronik.net.transport.ReservedPort;
 import io.chronik.server.quorum.directory.NodeProperties;
 import java.io.IOException;
 import java.net.InetAddress;

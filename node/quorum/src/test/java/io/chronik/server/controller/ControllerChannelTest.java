@@ -3,12 +3,12 @@ package io.chronik.server.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
-import io.chronik.server.peer.ScriptedPeers.Asked;
-import io.chronik.server.peer.ScriptedPeers.Peer;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
+import io.chronik.net.peer.ScriptedPeers.Asked;
+import io.chronik.net.peer.ScriptedPeers.Peer;
 import io.chronik.server.quorum.ScriptedLog;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.DisconnectException;

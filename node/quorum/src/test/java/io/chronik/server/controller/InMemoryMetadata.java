@@ -9,7 +9,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.server.quota.MutationQuotas;
 import java.util.ArrayList;
 import java.util.List;

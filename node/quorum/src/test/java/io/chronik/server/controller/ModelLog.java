@@ -1,7 +1,7 @@
 package io.chronik.server.controller;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.Command;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.ArrayDeque;

@@ -2,12 +2,12 @@ package io.chronik.server.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.server.lane.VirtualTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;

@@ -2,12 +2,12 @@ package io.chronik.server.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.ScriptedLog;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package io.chronik.server.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.host.liveness.LoadMonitor;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.liveness.LoadMonitor;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
-import io.chronik.server.peer.ScriptedPeers.Asked;
-import io.chronik.server.peer.ScriptedPeers.Peer;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
+import io.chronik.net.peer.ScriptedPeers.Asked;
+import io.chronik.net.peer.ScriptedPeers.Peer;
 import io.chronik.server.quorum.ScriptedLog;
 import java.util.ArrayList;
 import java.util.List;

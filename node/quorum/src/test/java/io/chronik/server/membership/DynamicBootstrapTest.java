@@ -2,11 +2,11 @@ package io.chronik.server.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.directory.BootstrapNode;

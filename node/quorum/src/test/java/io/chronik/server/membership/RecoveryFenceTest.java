@@ -2,8 +2,8 @@ package io.chronik.server.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.lane.VirtualTime;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.QuorumId;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.chronik.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.config.DynamicQuorum;
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.DynamicQuorum;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.directory.BootstrapNode;

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.Command;
-import io.chronik.server.config.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

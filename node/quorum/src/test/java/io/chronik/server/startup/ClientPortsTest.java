@@ -3,9 +3,9 @@ package io.chronik.server.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.net.transport.ReservedPort;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.net.transport.EventLoops;
+import io.chronik.net.transport.ReservedPort;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,8 @@
 package io.chronik.server.authorization;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;

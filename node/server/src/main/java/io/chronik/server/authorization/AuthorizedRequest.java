@@ -1,8 +1,11 @@
 package io.chronik.server.authorization;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,8 @@
 package io.chronik.server.authorization;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -1,5 +1,7 @@
 package io.chronik.server.authorization;
 
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package io.chronik.server.authorization;
 
+import io.chronik.api.authorization.Permission;
+
 /// Documents a permission that an API requires, and what happens if it is denied.
 public record Requirement(Permission permission, WhenDenied whenDenied) {
     public enum WhenDenied {

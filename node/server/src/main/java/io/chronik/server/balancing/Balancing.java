@@ -1,5 +1,6 @@
 package io.chronik.server.balancing;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
@@ -11,7 +12,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.server.controller.ControllerService;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.membership.ControllerSession;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class Balancing {
                 cluster,
                 Tags.BALANCING,
                 () -> new BalancingService(cluster.metadata(), image -> settings(cluster, image)));
-        Extensions.decide(cluster, Tags.BALANCING, () -> BalancingService.DECISION);
+        ControllerDecision.serve(cluster, Tags.BALANCING, () -> BalancingService.DECISION);
         cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
         cluster.metadata().addListener(new Balancing(cluster, session, store, trashBytes)::onImage);
     }

@@ -1,13 +1,13 @@
 package io.chronik.server.clock;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
+import io.chronik.net.peer.PeerNetwork;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

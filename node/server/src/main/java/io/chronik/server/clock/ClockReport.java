@@ -1,6 +1,6 @@
 package io.chronik.server.clock;
 
-import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,17 +1,20 @@
 package io.chronik.server.extension;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.ExtensionErrors;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.ControllerRequest.RespondWhen;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.server.feature.ClusterContext;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -21,12 +24,21 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// A controller decision that Kafka has no API for. Any node can submit it, once all have registered it with
-/// [Extensions#decide]. Stateless.
+/// [#serve]. Stateless.
 ///
 /// A request whose response is lost in a failover is sent again, so `decider` must recognize its own earlier work.
 /// It rejects a request by throwing an `ApiException`, whose message reaches the submitter.
 public record ControllerDecision<Q, A>(Extension<Q, A> extension, ControllerRequest.Decider<Q, A> decider) {
     private static final int TIMEOUT_MS = 20_000;
+
+    /// Lets other nodes submit the decision with this tag while this node is the controller. It is built on first use.
+    public static void serve(ClusterContext cluster, int tag, Supplier<ControllerDecision<?, ?>> decision) {
+        cluster.apis()
+                .addInterBrokerExtension(
+                        tag,
+                        request -> request.offLoop(
+                                request.guarded(() -> decision.get().onForwarded(cluster.metadata(), request))));
+    }
 
     /// Completes when the decision is committed, and this node's image and replicas have it.
     public CompletableFuture<A> submit(MetadataService metadata, Q request) {

@@ -1,8 +1,4 @@
-/// The node's side of protocol extensions that are defined as records (`docs/design/features.md`). An
-/// [ExtensionService] serves one to clients, authorized and audited. A [ControllerDecision] changes the
-/// metadata, from any node.
-///
-/// Start reading at [Extensions].
+/// Protocol extensions that change the metadata, from any node (`docs/design/features.md`).
 @NullMarked
 package io.chronik.server.extension;
 

@@ -1,14 +1,15 @@
 package io.chronik.server.feature;
 
-import io.chronik.server.api.ApiHandler;
+import io.chronik.api.records.BatchCheck;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.ServiceRequests;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.host.startup.StartFailure;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.api.RequestObserver;
-import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.startup.StartFailure;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The Kafka requests that features serve. A handler can only be registered together with the permissions that its
 /// request needs, and every registered API is advertised in ApiVersions.
-public final class ApiRegistry {
+public final class ApiRegistry implements ServiceRequests {
     private final AuthorizationTable table;
     private final Registered all;
     private final FeatureGuard guard;
@@ -58,7 +59,7 @@ public final class ApiRegistry {
         return new ApiRegistry(table, all, feature);
     }
 
-    /// For handlers that use none of their feature's state. Other nodes can go on using them if it is disabled here.
+    @Override
     public ApiRegistry stateless() {
         return guard.isOptional() ? guardedBy(new FeatureGuard(guard.name())) : this;
     }
@@ -80,13 +81,12 @@ public final class ApiRegistry {
         all.forNodes.put(authorization.api(), GuardedRequest.around(handler, guard));
     }
 
-    /// Serves a [protocol extension][ProtocolExtensions] on the client listeners. Every authenticated client reaches
-    /// `handler`, which must authorize the request itself.
+    @Override
     public void addExtension(int tag, ApiHandler handler) {
         register(all.clientExtensions, tag, handler);
     }
 
-    /// Serves a [protocol extension][ProtocolExtensions] to other nodes only.
+    @Override
     public void addInterBrokerExtension(int tag, ApiHandler handler) {
         register(all.nodeExtensions, tag, handler);
     }
@@ -97,7 +97,7 @@ public final class ApiRegistry {
             throw new IllegalArgumentException("tag " + tag + " is registered twice");
     }
 
-    /// Checks produced batches before they are appended. Only one feature can do so.
+    @Override
     public void checkBatchesWith(BatchCheck.Source checks) {
         if (guard.isOptional()) throw new StartFailure(guard.name() + " checks batches, so it cannot be optional");
         if (all.frozen) throw new IllegalStateException("batch checks must be registered during the install phase");

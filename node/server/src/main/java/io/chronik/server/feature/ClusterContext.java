@@ -1,27 +1,28 @@
 package io.chronik.server.feature;
 
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.client.InternalClient;
 import io.chronik.coordinators.CoordinatorTime;
+import io.chronik.coordinators.InternalTopic;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.net.peer.PeerAddresses;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.coordinator.InternalTopicCreator;
 import io.chronik.server.history.Sampler;
-import io.chronik.server.impersonation.InternalClient;
-import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerAddresses;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.security.NodeSecurity;
+import java.util.concurrent.CompletableFuture;
 
 /// What a feature can use from the [install][Feature#install] phase on, when the node has joined its cluster. No
 /// replica is open yet, so a listener that is added in this phase misses no change of leadership.
 ///
 /// @param metadata the cluster's metadata, listeners for its changes, and requests to the controller
-/// @param replicas the partition replicas on this node
-/// @param peers connections to the other nodes
-/// @param peerAddresses the addresses of their internal listeners
+/// @param peerAddresses the addresses of the other nodes' internal listeners
 /// @param clientAddresses the addresses at which clients reach the nodes
-/// @param client the configuration for a Kafka client that connects to this cluster from within the node
 /// @param sampler periodic measurements for the history that the console shows
 public record ClusterContext(
         NodeContext node,
@@ -35,10 +36,12 @@ public record ClusterContext(
         InternalClient client,
         NodeSecurity security,
         NodeMemory memory,
-        Sampler sampler) {
+        Sampler sampler)
+        implements ServiceCluster {
 
-    public int nodeId() {
-        return node.config().nodeId();
+    @Override
+    public CompletableFuture<Void> ensureExists(InternalTopic topic) {
+        return new InternalTopicCreator(metadata, topic).ensureExists();
     }
 
     public CoordinatorTime coordinatorTime() {

@@ -1,6 +1,6 @@
 package io.chronik.server.feature;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.util.List;
 import java.util.function.Consumer;
 

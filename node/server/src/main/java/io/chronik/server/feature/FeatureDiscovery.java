@@ -2,8 +2,9 @@ package io.chronik.server.feature;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.isolation.Causes;
-import io.chronik.server.startup.StartFailure;
+import io.chronik.api.Service;
+import io.chronik.host.isolation.Causes;
+import io.chronik.host.startup.StartFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -19,9 +20,11 @@ import java.util.TreeSet;
 /// Finds the features on a class path. `ServiceLoader` cannot tell which provider has failed to load, and a feature
 /// whose jar is missing or corrupt cannot say that it is optional. So the distribution lists its optional features.
 final class FeatureDiscovery {
-    private static final String SERVICES = "META-INF/services/io.chronik.server.feature.Feature";
+    private static final String FEATURES = "META-INF/services/io.chronik.server.feature.Feature";
+    private static final String SERVICES = "META-INF/services/io.chronik.api.Service";
 
-    /// Each line has a feature's class, its name, and any number of extension tags and HTTP paths.
+    /// Each line has a feature's class, its name, and any number of extension tags and HTTP paths. The CLI
+    /// reads the rest.
     private static final String OPTIONAL = "META-INF/chronik/optional-features";
 
     /// Stands in for a feature, so that its guard rejects the requests for `tagsAndPaths`.
@@ -44,7 +47,7 @@ final class FeatureDiscovery {
         @Override
         public void install(ClusterContext cluster) {
             for (String each : tagsAndPaths) {
-                if (!each.startsWith("/"))
+                if (Character.isDigit(each.charAt(0)))
                     cluster.apis().addExtension(Integer.parseInt(each), request -> request.fail(cause));
             }
         }
@@ -59,15 +62,14 @@ final class FeatureDiscovery {
             List<String> columns = List.of(line.split(" ", -1));
             optional.put(columns.getFirst(), columns);
         }
-        Set<String> classes = new TreeSet<>(lines(loader, SERVICES));
+        Set<String> classes = new TreeSet<>(lines(loader, FEATURES));
+        classes.addAll(lines(loader, SERVICES));
         classes.addAll(optional.keySet());
         List<Feature> found = new ArrayList<>();
         for (String type : classes) {
             try {
-                found.add(loader.loadClass(type)
-                        .asSubclass(Feature.class)
-                        .getConstructor()
-                        .newInstance());
+                Object loaded = loader.loadClass(type).getConstructor().newInstance();
+                found.add(loaded instanceof Service service ? new ServiceFeature(service) : (Feature) loaded);
             } catch (ReflectiveOperationException | RuntimeException | LinkageError failure) {
                 List<String> columns = optional.get(type);
                 if (columns == null)

@@ -1,11 +1,11 @@
 package io.chronik.server.feature;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.startup.StartFailure;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.host.startup.StartFailure;
+import io.chronik.net.transport.BindFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.chronik.server.feature;
 
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.quorum.ImageListener;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 

@@ -1,10 +1,10 @@
 package io.chronik.server.feature;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.response.ErrorResponses;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.response.ErrorResponses;
 import org.apache.kafka.common.errors.ApiException;
 
 /// A Kafka request to an optional feature. However it fails, the guard hears of it, and the client gets a response.

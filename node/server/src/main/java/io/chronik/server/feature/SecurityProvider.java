@@ -3,7 +3,7 @@ package io.chronik.server.feature;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.security.NodeSecurity;
-import io.chronik.server.tls.NodeTls;
+import io.chronik.tls.NodeTls;
 
 /// The feature that authenticates and authorizes clients. A node needs exactly one, and does not start without it: a
 /// missing jar must never leave a secured cluster open. In each phase it is called before the other features.

@@ -2,12 +2,12 @@ package io.chronik.server.history;
 
 import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.stats.StatsSample;
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
+import io.chronik.net.DelegatingRequest;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.TrafficTotals;
-import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package io.chronik.server.impersonation;
 
-import io.chronik.server.net.ClientConnection;
+import io.chronik.api.client.Impersonation;
+import io.chronik.net.ClientConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;

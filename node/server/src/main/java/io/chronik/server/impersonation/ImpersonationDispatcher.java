@@ -1,11 +1,12 @@
 package io.chronik.server.impersonation;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.ConnectionControl;
-import io.chronik.server.net.DelegatingRequest;
-import io.chronik.server.net.RequestHandler;
+import io.chronik.api.client.Impersonation;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.ConnectionControl;
+import io.chronik.net.DelegatingRequest;
+import io.chronik.net.RequestHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;

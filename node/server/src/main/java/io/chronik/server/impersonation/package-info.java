@@ -1,7 +1,4 @@
-/// Lets a node act as a client of its own cluster, either as itself or on behalf of a console user
-/// (`docs/design/features.md`).
-///
-/// Start reading at [Impersonation][io.chronik.server.impersonation.Impersonation].
+/// Serves the requests that a node sends to its own cluster on behalf of a user (`docs/design/features.md`).
 @NullMarked
 package io.chronik.server.impersonation;
 

@@ -1,7 +1,8 @@
 package io.chronik.server.memory;
 
+import io.chronik.api.memory.ProcessBudget;
 import io.chronik.log.config.TailOptions;
-import io.chronik.server.net.NetworkSettings;
+import io.chronik.net.NetworkSettings;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

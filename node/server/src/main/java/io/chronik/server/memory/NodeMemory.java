@@ -2,18 +2,22 @@ package io.chronik.server.memory;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ProcessBudget;
+import io.chronik.api.memory.ResidentMemory;
+import io.chronik.api.memory.ServiceMemory;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.base.MemoryPool;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataCosts;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -29,7 +33,7 @@ import org.slf4j.event.Level;
 
 /// The memory limits of this node, which follow the nodes' heaps and the settings in the metadata. It has the pools of
 /// the state that is not metadata, and counts and logs the rejections of every kind. Thread-safe.
-public final class NodeMemory implements ImageListener {
+public final class NodeMemory implements ServiceMemory, ImageListener {
     /// The read-only setting in which a node lists the limits that are nearly reached, one per line.
     public static final String WARNINGS = "chronik.memory.warnings";
 
@@ -66,7 +70,7 @@ public final class NodeMemory implements ImageListener {
         }
     }
 
-    /// The first call reads the container's limit.
+    @Override
     public ChildMemory children() {
         return children.get();
     }
@@ -76,7 +80,7 @@ public final class NodeMemory implements ImageListener {
         return limits;
     }
 
-    /// The pool of a kind that is not metadata.
+    @Override
     public MemoryPool pool(MemoryKind kind) {
         return requireNonNull(pools.get(kind));
     }

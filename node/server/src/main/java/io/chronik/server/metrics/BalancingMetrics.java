@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.metadata.BalancingImage;
 import io.chronik.metadata.Rebalance;
 

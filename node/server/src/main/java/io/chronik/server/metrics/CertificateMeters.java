@@ -1,7 +1,8 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.metrics.MetricFamilies.Family;
-import io.chronik.server.tls.CertificateMeter;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.tls.CertificateMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.nodes.NodeCondition;
 import java.util.EnumSet;

@@ -1,11 +1,12 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ProcessBudget;
+import io.chronik.api.memory.ProcessBudget.Child;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.log.file.Tails;
-import io.chronik.server.memory.ChildMemory;
 import io.chronik.server.memory.NodeMemory;
-import io.chronik.server.memory.ProcessBudget;
-import io.chronik.server.memory.ProcessBudget.Child;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.List;
 import java.util.Locale;
 

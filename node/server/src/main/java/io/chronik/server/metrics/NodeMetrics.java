@@ -2,20 +2,23 @@ package io.chronik.server.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.metrics.MetricCollector;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.MetricRegistry;
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.log.LogStore;
+import io.chronik.net.NetworkMeter;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
-import io.chronik.server.isolation.FeatureGuard;
 import io.chronik.server.memory.NodeMemory;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.metrics.MetricsSource.State;
-import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.partitions.LeadershipListener;
 import io.chronik.server.quorum.transport.MeteredTransport;
 import io.chronik.server.quorum.transport.RaftTransport;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.sentinel.SentinelMeter;
-import io.chronik.server.tls.CertificateMeter;
+import io.chronik.tls.CertificateMeter;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
@@ -37,7 +40,7 @@ import java.util.function.Supplier;
 
 /// All metrics of a node. Other parts of the node count into its meters from any thread. Each scrape also reads the
 /// [MetricsSource] and calls the features' collectors. The first scrape loads the Prometheus library.
-public final class NodeMetrics {
+public final class NodeMetrics implements MetricRegistry {
     /// Loaded on first use.
     private static final class Jvm {
         static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
@@ -113,7 +116,7 @@ public final class NodeMetrics {
         return new NodeMetrics(this, feature);
     }
 
-    /// Every scrape calls `collector` from now on. Any thread.
+    @Override
     public void register(MetricCollector collector) {
         collectors.add(guard.isOptional() ? families -> collectGuarded(collector, families) : collector);
     }
@@ -135,7 +138,7 @@ public final class NodeMetrics {
         register(families -> MemoryMetrics.collect(families, limited.children()));
     }
 
-    /// For [io.chronik.server.net.listener.SocketServer].
+    /// For [io.chronik.net.listener.SocketServer].
     public NetworkMeter network() {
         return requests;
     }

@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.server.quorum.transport.MeteredTransport;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.errors.UnsupportedVersionException;

@@ -1,6 +1,7 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.server.replica.ReplicaKey;
 import io.chronik.server.replica.ReplicationMeter;
 import java.util.Map;

@@ -1,7 +1,9 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.metrics.MetricFamilies.Family;
-import io.chronik.server.net.NetworkMeter;
+import io.chronik.api.metrics.Distribution;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.net.NetworkMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,5 +1,7 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.Distribution;
+import io.chronik.api.metrics.MetricFamilies;
 import java.util.concurrent.atomic.LongAdder;
 
 /// The duration and size of group commits, each of which makes the appends to several partitions durable.

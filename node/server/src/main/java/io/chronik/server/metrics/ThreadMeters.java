@@ -1,7 +1,8 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.server.metrics.IdleShare.Sample;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;

@@ -1,8 +1,9 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

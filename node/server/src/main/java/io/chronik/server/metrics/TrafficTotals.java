@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.api.metrics.Distribution;
 import java.util.Arrays;
 
 /// A node's totals since its start, at the monotonic time `timeNs`.

@@ -1,12 +1,12 @@
 package io.chronik.server.recovery;
 
 import io.chronik.base.Invariant;
+import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.disk.OverlayDisk;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.recovery.Survivor;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.directory.BootstrapNode;

@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import io.chronik.api.records.SchemaIdFormat;
 import io.chronik.metadata.controller.recovery.TransactionOutcomes;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 /// The record formats of the internal topics, which belong to the features. A method may throw a `RuntimeException` for
 /// a record that it cannot parse, and may consume its buffers.
 public record InternalFormats(
-        Offsets offsets, Transactions transactions, SchemaIds schemaIds, ShareStates shareStates) {
+        Offsets offsets, Transactions transactions, SchemaIdFormat schemaIds, ShareStates shareStates) {
 
     /// `__consumer_offsets`
     public interface Offsets {
@@ -59,11 +60,5 @@ public record InternalFormats(
         /// @param records all of one partition of the topic, in order. Those that cannot be parsed are skipped.
         /// @param endOffsets `Long.MAX_VALUE` for a partition that is to be left alone
         List<Rewind> rewind(List<SimpleRecord> records, ToLongBiFunction<Uuid, Integer> endOffsets, long nowMs);
-    }
-
-    /// The schema registry's topic.
-    public interface SchemaIds {
-        /// The records that make each context skip `count` ids, given the newest value of every key.
-        List<SimpleRecord> skip(Map<ByteBuffer, ByteBuffer> state, int count);
     }
 }

@@ -1,15 +1,15 @@
 package io.chronik.server.recovery;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.net.peer.NettyPeerNetwork;
+import io.chronik.net.transport.EventLoops;
 import io.chronik.server.membership.PeerClusterQuery;
-import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.peer.NettyPeerNetwork;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.tls.ClusterTls;
-import io.chronik.server.tls.InterNodeTls;
-import io.chronik.server.tls.InvalidKeysException;
+import io.chronik.tls.ClusterTls;
+import io.chronik.tls.InterNodeTls;
+import io.chronik.tls.InvalidKeysException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

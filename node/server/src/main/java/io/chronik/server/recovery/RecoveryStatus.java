@@ -1,10 +1,10 @@
 package io.chronik.server.recovery;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.recovery.Regrowth;
 import io.chronik.metadata.recovery.RecoveryImage;
-import io.chronik.server.metrics.MetricFamilies;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

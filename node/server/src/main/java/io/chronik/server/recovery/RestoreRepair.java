@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import io.chronik.api.records.SchemaIdFormat;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -55,7 +56,7 @@ public final class RestoreRepair {
             case Topic.SHARE_GROUP_STATE_TOPIC_NAME -> repair.rewindShareStates(log);
             case InternalTopics.SCHEMAS ->
                 repair.records.addAll(
-                        format(InternalFormats.SchemaIds.class).skip(NewestValues.of(log), LogRepair.SCHEMA_ID_SKIP));
+                        format(SchemaIdFormat.class).skip(NewestValues.of(log), LogRepair.SCHEMA_ID_SKIP));
             default -> {}
         }
         return new Result(repair.records, repair.rewound);

@@ -1,13 +1,13 @@
 package io.chronik.server.scrub;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.log.read.LogView;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.extension.PeerCall;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.chronik.server.scrub;
 
-import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.server.repair.RepairStatus;
 
 /// The metrics of scrubs and repairs on this node.

@@ -1,12 +1,12 @@
 package io.chronik.server.scrub;
 
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.DynamicLong;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.config.DynamicLong;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.repair.Repairs;

@@ -1,14 +1,15 @@
 package io.chronik.server.trash;
 
+import io.chronik.api.extension.Extensions;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.replication.WallClock;
-import io.chronik.server.extension.Extensions;
+import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.metrics.MetricFamilies;
 import java.util.Collection;
 import java.util.List;
 
@@ -28,7 +29,7 @@ public final class NodeTrash {
     public static NodeTrash install(ClusterContext cluster, LogStore store, WallClock clock) {
         NodeTrash trash = new NodeTrash(cluster, store, clock);
         Extensions.serve(cluster, Tags.TRASH, () -> new TrashService(cluster, trash.files.get(), clock));
-        Extensions.decide(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
+        ControllerDecision.serve(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
         Extensions.servePeers(cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.files.get()));
         cluster.metadata().addListener(trash::onImage);
         cluster.replicas()

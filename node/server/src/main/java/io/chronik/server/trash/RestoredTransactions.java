@@ -1,5 +1,6 @@
 package io.chronik.server.trash;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.producer.ActiveProducer;
@@ -12,7 +13,6 @@ import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
-import io.chronik.server.config.NodeSettings;
 import io.chronik.server.partitions.LeadershipListener;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.chronik.server.trash;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
-import io.chronik.server.extension.PeerCall;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.net.MaxConnectionsPerIp;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.listener.SocketServer;
+import io.chronik.net.transport.BindFailure;
+import io.chronik.net.transport.BoundPort;
 import io.chronik.server.api.Apis;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.MaxConnectionsPerIp;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.listener.SocketServer;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.BoundPort;
 import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.security.NodeSecurity;
-import io.chronik.server.tls.NodeTls;
+import io.chronik.tls.NodeTls;
 import java.util.function.UnaryOperator;
 
 /// Opens the listeners for Kafka clients, with TLS, authentication, quotas and authorization in front of every

@@ -1,15 +1,15 @@
 package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.lane.Lanes;
+import io.chronik.net.transport.BindFailure;
 import io.chronik.server.membership.ClusterDiscovery;
 import io.chronik.server.membership.PeerClusterQuery;
-import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressAnnouncer;

@@ -1,7 +1,9 @@
 package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.NodeImage;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.Partition;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.controller.ControllerService;
@@ -9,13 +11,11 @@ import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.election.LogEndReporter;
-import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
 import io.chronik.server.partitions.LossReport;
 import io.chronik.server.partitions.LostReplicaReport;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.replica.IsrProposals;

@@ -1,8 +1,8 @@
 package io.chronik.server.wiring;
 
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.liveness.LoadMonitor;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.liveness.LoadMonitor;
 import java.util.stream.Stream;
 
 /// The clock of each timeout that detects a failure. Defaults are extended on an overloaded machine; a group of

@@ -1,8 +1,8 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.membership.RecoveryFence;
 import io.chronik.server.quorum.NodeIdentity;

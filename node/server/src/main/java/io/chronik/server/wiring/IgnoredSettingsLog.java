@@ -3,7 +3,7 @@ package io.chronik.server.wiring;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Treatment;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

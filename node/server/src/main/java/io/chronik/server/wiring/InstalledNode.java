@@ -1,9 +1,10 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.client.InternalClient;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.balancing.Balancing;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
@@ -11,7 +12,6 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
 import io.chronik.server.holds.status.HoldStatus;
-import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.scrub.Scrubs;
 import io.chronik.server.security.NodeSecurity;

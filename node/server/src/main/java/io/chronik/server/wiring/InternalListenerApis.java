@@ -1,8 +1,9 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.ProtocolExtensions;
@@ -17,7 +18,6 @@ import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import java.security.SecureRandom;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.net.peer.PeerAddresses;
 import io.chronik.server.clock.ClockExchange;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
 import io.chronik.server.memory.HeapReport;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.directory.MetadataDirectoryPermissions;
 import io.chronik.server.replica.UncleanElections;

@@ -1,14 +1,14 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.Listeners;
 import io.chronik.metadata.NodeImage;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.peer.PeerAddresses;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.Listeners;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.impersonation.ImpersonatedConnection;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;
 import java.net.InetSocketAddress;

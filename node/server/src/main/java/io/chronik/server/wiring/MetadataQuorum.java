@@ -1,9 +1,9 @@
 package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;

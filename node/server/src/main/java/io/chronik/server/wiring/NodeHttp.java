@@ -1,15 +1,15 @@
 package io.chronik.server.wiring;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.http.HttpServer;
-import io.chronik.server.http.Mount;
-import io.chronik.server.http.Router;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.transport.BindFailure;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.http.HttpServer;
+import io.chronik.http.Mount;
+import io.chronik.http.Router;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.transport.BindFailure;
 import io.chronik.server.startup.Readiness;
-import io.chronik.server.tls.HttpTls;
+import io.chronik.tls.HttpTls;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;

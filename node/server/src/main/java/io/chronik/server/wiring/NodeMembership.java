@@ -1,11 +1,11 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.controller.nodes.Impairment;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.net.listener.SocketServer;
 import io.chronik.server.handover.Fitness;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
-import io.chronik.server.net.listener.SocketServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

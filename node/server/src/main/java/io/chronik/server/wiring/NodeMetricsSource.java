@@ -1,5 +1,7 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.metadata.BalancingImage;
 import io.chronik.metadata.ClusterImage;
@@ -9,8 +11,6 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.TopicSettings;
 import io.chronik.server.metrics.MetricsSource;
 import io.chronik.server.partitions.LateTransactions;
 import java.util.ArrayList;

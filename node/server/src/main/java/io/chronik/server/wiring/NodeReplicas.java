@@ -1,9 +1,9 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.Lifecycle;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.feature.Lifecycle;
-import io.chronik.server.lane.Lanes;
 import io.chronik.server.partitions.LateTransactions;
 import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.PartitionRegistry;

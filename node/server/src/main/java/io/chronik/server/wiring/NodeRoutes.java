@@ -1,14 +1,14 @@
 package io.chronik.server.wiring;
 
+import io.chronik.http.AccessLevel;
+import io.chronik.http.ErrorFormat;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.Route.BodyType;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Response;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.codec.ImageDigest;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.ErrorFormat;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.Route.BodyType;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Response;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.startup.IsrReadiness;
 import io.chronik.server.startup.Readiness;

@@ -1,9 +1,9 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.TopicSettings;
 import io.chronik.server.partitions.TopicSettingsSource;
 
 /// The effective settings of a topic, from this node's configuration and the cluster's overrides.

@@ -1,9 +1,9 @@
 package io.chronik.server.wiring;
 
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.chronik.server.wiring;
 
+import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.listener.SocketServer;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.auth.AnonymousAccess;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.startup.Readiness;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

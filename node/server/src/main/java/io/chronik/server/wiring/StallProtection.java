@@ -1,7 +1,7 @@
 package io.chronik.server.wiring;
 
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.server.sentinel.SentinelProcess;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,4 +1,4 @@
-package io.chronik.server.logging;
+package io.chronik.host.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

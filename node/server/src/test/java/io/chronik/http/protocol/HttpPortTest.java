@@ -1,19 +1,19 @@
-package io.chronik.server.http.protocol;
+package io.chronik.http.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.protocol.HttpPort.Limits;
+import io.chronik.http.protocol.Response.Body;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.protocol.HttpPort.Limits;
-import io.chronik.server.http.protocol.Response.Body;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.Encryption.Mode;
-import io.chronik.server.tls.HttpTls;
-import io.chronik.server.tls.TestCa;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.Encryption.Mode;
+import io.chronik.tls.HttpTls;
+import io.chronik.tls.TestCa;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,22 +1,22 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.NoLeaks;
-import io.chronik.server.net.RawClient;
-import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.response.ResponseEncoder;
-import io.chronik.server.net.response.SliceRecords;
-import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.tls.ListenerTls;
-import io.chronik.server.tls.TestCa;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.NoLeaks;
+import io.chronik.net.RawClient;
+import io.chronik.net.RequestHandler;
+import io.chronik.net.response.ResponseEncoder;
+import io.chronik.net.response.SliceRecords;
+import io.chronik.net.transport.EventLoops;
+import io.chronik.tls.ListenerTls;
+import io.chronik.tls.TestCa;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;

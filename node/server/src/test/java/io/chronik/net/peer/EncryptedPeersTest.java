@@ -1,27 +1,27 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.net.ConnectionAuthenticator;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.listener.ListenerSecurity;
+import io.chronik.net.listener.SocketServer;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.Encryption.Mode;
+import io.chronik.net.transport.EventLoops;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.RequestInterceptor;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.LoadAwareClock;
-import io.chronik.server.net.ConnectionAuthenticator;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.SocketServer;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.Encryption.Mode;
-import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.tls.InterNodeTls;
-import io.chronik.server.tls.KeyMaterial;
-import io.chronik.server.tls.TestCa;
+import io.chronik.tls.InterNodeTls;
+import io.chronik.tls.KeyMaterial;
+import io.chronik.tls.TestCa;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -52,7 +52,7 @@ class EncryptedPeersTest {
             1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, LoadAwareClock.realTime());
     private final BlockingQueue<SecurityProtocol> protocols = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.server.net");
+    private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.net");
     private final TestCa authority = new TestCa();
 
     EncryptedPeersTest() throws Exception {}

@@ -1,8 +1,8 @@
-package io.chronik.server.peer;
+package io.chronik.net.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.impersonation.Impersonation;
+import io.chronik.api.client.Impersonation;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 

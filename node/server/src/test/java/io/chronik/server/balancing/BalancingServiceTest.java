@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.controller.InMemoryMetadata;
 import java.util.List;
 import java.util.Map;

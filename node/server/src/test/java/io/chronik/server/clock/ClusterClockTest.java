@@ -2,14 +2,14 @@ package io.chronik.server.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerNetwork;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.chronik.server.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.internal.InternalControllerHandlers;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import java.util.EnumMap;

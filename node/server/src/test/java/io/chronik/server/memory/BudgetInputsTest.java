@@ -2,6 +2,7 @@ package io.chronik.server.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.memory.ProcessBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.chronik.base.MemoryKind;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -11,7 +12,6 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.server.controller.InMemoryMetadata;
-import io.chronik.server.lane.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,6 +2,7 @@ package io.chronik.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.metrics.MetricFamilies;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.chronik.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.metrics.Distribution;
 import io.chronik.server.metrics.MetricsSource.Node;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;

@@ -3,13 +3,13 @@ package io.chronik.server.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.directory.FenceMarker;

@@ -2,6 +2,7 @@ package io.chronik.server.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.log.Batches;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
@@ -14,7 +15,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.address.AddressHistory;
 import io.chronik.server.quorum.directory.BootstrapNode;

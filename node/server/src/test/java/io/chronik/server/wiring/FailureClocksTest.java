@@ -2,10 +2,10 @@ package io.chronik.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.host.liveness.LoadMonitor;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.liveness.LoadMonitor;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

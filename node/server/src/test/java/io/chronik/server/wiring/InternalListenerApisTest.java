@@ -2,11 +2,11 @@ package io.chronik.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import io.chronik.server.replica.ReplicationThrottle;
 import java.util.List;

@@ -2,17 +2,17 @@ package io.chronik.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage.Endpoint;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.RecordedConnection;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;
 import java.lang.reflect.Proxy;

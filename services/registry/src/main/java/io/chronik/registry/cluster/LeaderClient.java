@@ -1,7 +1,9 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.api.authorization.Caller;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.PeerMessage.Read;
 import io.chronik.registry.cluster.PeerMessage.Records;
@@ -17,8 +19,6 @@ import io.chronik.registry.store.LogChunk;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.Snapshot;
 import io.chronik.schemas.protocol.RegistryRequest;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;

@@ -1,5 +1,7 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.api.request.AsyncResponses;
+import io.chronik.net.ClientRequest;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Read;
 import io.chronik.registry.cluster.PeerMessage.Records;
@@ -10,8 +12,6 @@ import io.chronik.registry.cluster.PeerMessage.WriteResult;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.AsyncResponses;
-import io.chronik.server.net.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;

@@ -1,11 +1,11 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.registry.store.LogChunk;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ResourcePermission;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 

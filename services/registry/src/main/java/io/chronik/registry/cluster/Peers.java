@@ -1,10 +1,10 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Standing;
 import io.chronik.registry.store.Deadline;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

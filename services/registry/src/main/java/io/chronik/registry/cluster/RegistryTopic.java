@@ -1,24 +1,25 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.records.LocalReplicas;
 import io.chronik.coordinators.InternalTopic;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.Partition;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.coordinator.InternalTopicCreator;
-import io.chronik.server.partitions.PartitionRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
@@ -47,22 +48,21 @@ public final class RegistryTopic {
             TopicConfig.SEGMENT_BYTES_CONFIG,
             Integer.toString(32 * MIB));
 
-    private final MetadataService metadata;
-    private final PartitionRegistry replicas;
-    private final InternalTopicCreator creator;
+    private final ClusterMetadata metadata;
+    private final LocalReplicas replicas;
+    private final Supplier<CompletableFuture<Void>> creator;
     /// The current or latest creation, which concurrent first writes share. Guarded by this.
     private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
 
-    public RegistryTopic(MetadataService metadata, PartitionRegistry replicas, NodeSettings settings) {
+    public RegistryTopic(ServiceCluster cluster) {
+        NodeSettings settings = cluster.node().config().settings();
         short replicationFactor = settings.isSet(REPLICATION_FACTOR)
                 ? (short) settings.number(REPLICATION_FACTOR)
                 : DEFAULT_REPLICATION_FACTOR;
-        this.metadata = metadata;
-        this.replicas = replicas;
-        this.creator = new InternalTopicCreator(
-                metadata,
-                new InternalTopic(
-                        InternalTopics.SCHEMAS, 1, replicationFactor, CONFIGS, MetadataVersions.SCHEMA_REGISTRY));
+        this.metadata = cluster.metadata();
+        this.replicas = cluster.replicas();
+        this.creator = () -> cluster.ensureExists(new InternalTopic(
+                InternalTopics.SCHEMAS, 1, replicationFactor, CONFIGS, MetadataVersions.SCHEMA_REGISTRY));
     }
 
     /// Empty while the topic does not exist in this node's metadata.
@@ -116,7 +116,7 @@ public final class RegistryTopic {
 
     private synchronized CompletableFuture<Void> sharedCreation() {
         if (creation.isDone()) {
-            creation = creator.ensureExists();
+            creation = creator.get();
         }
         return creation;
     }

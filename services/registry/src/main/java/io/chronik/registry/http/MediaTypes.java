@@ -1,6 +1,6 @@
 package io.chronik.registry.http;
 
-import io.chronik.server.http.protocol.HttpError;
+import io.chronik.http.protocol.HttpError;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,18 +2,18 @@ package io.chronik.registry.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.http.HttpApi;
+import io.chronik.http.ResponseBuffers;
+import io.chronik.http.auth.ClientAuthenticator;
+import io.chronik.http.auth.CrossSiteCheck;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import io.chronik.registry.api.Routes;
 import io.chronik.registry.service.RegistryService;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.HttpApi;
-import io.chronik.server.http.ResponseBuffers;
-import io.chronik.server.http.auth.ClientAuthenticator;
-import io.chronik.server.http.auth.CrossSiteCheck;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.chronik.registry.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import io.chronik.schemas.protocol.RegistryRequest;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,5 +1,7 @@
 package io.chronik.registry.service;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.base.MemoryPool;
 import io.chronik.registry.api.Decision;
 import io.chronik.registry.api.RegistryApi;
@@ -8,13 +10,11 @@ import io.chronik.registry.cluster.RegistryWriter.Proposal;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.security.NodeSecurity;
 import java.util.List;
 
 /// Evaluates a request against a state, with the caller's ACLs and within the memory limit. It changes nothing.
 /// Thread-safe.
-record AuthorizedApi(RegistryApi api, NodeSecurity security, MemoryPool memory) {
+record AuthorizedApi(RegistryApi api, ClientSecurity security, MemoryPool memory) {
 
     Proposal decide(Caller caller, RegistryRequest request, RegistryState state) {
         SubjectPermissions permissions = new SubjectPermissions(security.permissionsOf(caller));

@@ -1,11 +1,11 @@
 package io.chronik.registry.service;
 
 import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.api.authorization.Caller;
 import io.chronik.base.Tags;
+import io.chronik.net.ClientRequest;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.net.ClientRequest;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;

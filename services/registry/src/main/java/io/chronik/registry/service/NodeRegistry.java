@@ -2,8 +2,10 @@ package io.chronik.registry.service;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.chronik.api.ServiceCluster;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.ParsedSchemas;
 import io.chronik.registry.api.RegistryApi;
@@ -17,8 +19,6 @@ import io.chronik.registry.store.CatchUpLoop;
 import io.chronik.registry.store.LocalCopy;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.schemas.formats.SchemaParser;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.feature.ClusterContext;
 
 /// The registry of one node, with all its parts connected. It starts no thread until one is needed.
 public final class NodeRegistry implements AutoCloseable {
@@ -30,7 +30,7 @@ public final class NodeRegistry implements AutoCloseable {
     private final RegistryService service;
     private final CarrierHandler carrierHandler;
 
-    public NodeRegistry(ClusterContext cluster) {
+    public NodeRegistry(ServiceCluster cluster) {
         NodeSettings settings = cluster.node().config().settings();
         MemoryPool memory = cluster.memory().pool(MemoryKind.SCHEMAS);
         ParsedSchemas schemas = new ParsedSchemas(SchemaParser::parse);
@@ -41,7 +41,7 @@ public final class NodeRegistry implements AutoCloseable {
                 settings.text("chronik.registry.compatibility").orElseThrow());
         AuthorizedApi api =
                 new AuthorizedApi(new RegistryApi(schemas, identity, defaultLevel), cluster.security(), memory);
-        RegistryTopic topic = new RegistryTopic(cluster.metadata(), cluster.replicas(), settings);
+        RegistryTopic topic = new RegistryTopic(cluster);
         Peers peers = new Peers(cluster.nodeId(), cluster.peers());
         LocalCopy copy = new LocalCopy(memory);
         writer = new RegistryWriter(

@@ -1,9 +1,9 @@
 package io.chronik.registry.service;
 
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.store.LocalCopy;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

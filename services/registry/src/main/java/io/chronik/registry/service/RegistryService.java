@@ -1,5 +1,10 @@
 package io.chronik.registry.service;
 
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.registry.api.Access;
 import io.chronik.registry.api.RegistryCall;
 import io.chronik.registry.api.Route;
@@ -14,11 +19,6 @@ import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.logging.RateLimitedLogger;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;

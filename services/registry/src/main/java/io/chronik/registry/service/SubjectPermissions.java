@@ -1,12 +1,12 @@
 package io.chronik.registry.service;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.base.SubjectAcls;
 import io.chronik.registry.api.Access;
 import io.chronik.registry.api.Permissions;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.authorization.ResourcePermission;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 

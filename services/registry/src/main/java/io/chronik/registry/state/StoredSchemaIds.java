@@ -1,6 +1,6 @@
 package io.chronik.registry.state;
 
-import io.chronik.server.recovery.InternalFormats;
+import io.chronik.api.records.SchemaIdFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /// The highest ids in the registry's topic, for a recovery of stopped nodes.
-public final class StoredSchemaIds implements InternalFormats.SchemaIds {
+public final class StoredSchemaIds implements SchemaIdFormat {
 
     @Override
     public List<SimpleRecord> skip(Map<ByteBuffer, ByteBuffer> state, int count) {

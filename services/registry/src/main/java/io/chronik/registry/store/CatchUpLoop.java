@@ -1,7 +1,7 @@
 package io.chronik.registry.store;
 
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.registry.state.RegistryState;
-import io.chronik.server.logging.RateLimitedLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package io.chronik.registry.validation;
 
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.api.records.BatchCheck;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.SchemaValidationConfig;
+import io.chronik.metadata.source.ImageListener;
 import io.chronik.registry.store.RegistryView;
-import io.chronik.server.api.records.BatchCheck;
-import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.metrics.MetricFamilies.Family;
-import io.chronik.server.quorum.ImageListener;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.chronik.registry.validation;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.chronik.api.records.BatchCheck;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordReader;
@@ -9,7 +10,6 @@ import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.registry.validation.BatchScan.Effort;
-import io.chronik.server.api.records.BatchCheck;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

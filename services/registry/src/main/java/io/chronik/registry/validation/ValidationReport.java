@@ -1,8 +1,8 @@
 package io.chronik.registry.validation;
 
+import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.metadata.config.Printable;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;

@@ -2,11 +2,11 @@ package io.chronik.registry.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.Permission;
 import io.chronik.registry.store.LogChunk;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.Permission;
 import java.net.InetAddress;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

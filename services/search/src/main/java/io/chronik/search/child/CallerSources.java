@@ -1,7 +1,7 @@
 package io.chronik.search.child;
 
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.server.child.ClusterAccess;
+import io.chronik.api.child.ClusterAccess;
 import java.util.LinkedHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;

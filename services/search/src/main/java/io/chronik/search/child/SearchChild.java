@@ -2,13 +2,13 @@ package io.chronik.search.child;
 
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.api.child.ChildServer;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.host.startup.CodecLibraries;
 import io.chronik.search.index.Indexes;
+import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.search.query.Searches;
-import io.chronik.server.child.ChildServer;
-import io.chronik.server.child.ClusterAccess;
-import io.chronik.server.startup.CodecLibraries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,4 +1,4 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;

@@ -1,9 +1,9 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.search.IndexStatus;
 import io.chronik.cli.output.Table;
+import io.chronik.search.message.IndexStatus;
 import java.util.List;
 import java.util.Locale;
 

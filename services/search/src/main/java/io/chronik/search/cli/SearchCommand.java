@@ -1,17 +1,17 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.search.IndexStatus;
-import io.chronik.admin.search.SearchRequest;
-import io.chronik.admin.search.SearchResponse;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.QueryInput;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
+import io.chronik.search.message.IndexStatus;
+import io.chronik.search.message.SearchRequest;
+import io.chronik.search.message.SearchResponse;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import io.chronik.cli.client.Converters;
 import java.time.Duration;

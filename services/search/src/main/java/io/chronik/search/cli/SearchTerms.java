@@ -1,4 +1,4 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import io.chronik.admin.Json;
 import java.util.ArrayList;

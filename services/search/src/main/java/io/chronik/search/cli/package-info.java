@@ -1,6 +1,6 @@
 /// `chronik search`: turns options into a request of Elasticsearch's API, and prints the hits. Start reading at
 /// [SearchCommand].
 @NullMarked
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import org.jspecify.annotations.NullMarked;

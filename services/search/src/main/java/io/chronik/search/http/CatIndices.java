@@ -2,11 +2,11 @@ package io.chronik.search.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.http.Parameter;
+import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.node.JsonTrees;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.protocol.Response;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.chronik.search.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.http.Parameter;
+import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.node.JsonTrees;
 import io.chronik.search.node.TopicSelector;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.protocol.Response;
 import java.util.List;
 
 /// Elasticsearch's `_search`, and the routes that are answered with one: `_count` and `_doc`.

@@ -1,9 +1,9 @@
 package io.chronik.search.http;
 
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.node.SearchErrors;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Response;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -3,15 +3,15 @@ package io.chronik.search.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.api.authorization.Caller;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.SearchResponse;
 import io.chronik.search.node.JsonTrees;
 import io.chronik.search.node.NodeSearch;
 import io.chronik.search.node.TopicSelector;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.protocol.Response;
 import java.util.List;
 import java.util.Map;
 

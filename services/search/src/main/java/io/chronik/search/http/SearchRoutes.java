@@ -1,16 +1,16 @@
 package io.chronik.search.http;
 
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.api.authorization.Caller;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.ErrorFormat;
+import io.chronik.http.Fallback;
+import io.chronik.http.Parameter;
+import io.chronik.http.ResponseBuffers;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.node.NodeSearch;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.ErrorFormat;
-import io.chronik.server.http.Fallback;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.ResponseBuffers;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.protocol.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.chronik.search.http;
 
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
 import io.chronik.metadata.config.SearchConfig;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.chronik.search.index;
 
+import io.chronik.host.isolation.Causes;
 import io.chronik.search.embedding.BatchEmbedder;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.index.TopicIndexer.Progress;
-import io.chronik.server.isolation.Causes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;

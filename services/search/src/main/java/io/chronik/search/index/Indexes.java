@@ -1,10 +1,10 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.search.IndexStatus;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.chronik.admin.search;
+package io.chronik.search.message;
 
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package io.chronik.admin.search;
+package io.chronik.search.message;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;

@@ -1,5 +1,5 @@
 /// The messages of full-text and vector search, which the CLI and the nodes share.
 @NullMarked
-package io.chronik.admin.search;
+package io.chronik.search.message;
 
 import org.jspecify.annotations.NullMarked;

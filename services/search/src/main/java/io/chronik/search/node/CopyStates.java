@@ -1,6 +1,6 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.search.message.IndexStatus;
 import java.util.Optional;
 
 /// A node's copy of an index.

@@ -1,14 +1,14 @@
 package io.chronik.search.node;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.client.Impersonation;
 import io.chronik.base.Backoff;
+import io.chronik.host.isolation.Causes;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.SearchCall;
-import io.chronik.server.child.ClusterAccess;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.impersonation.Impersonation;
-import io.chronik.server.isolation.Causes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class LocalIndexes implements AutoCloseable {
     /// After more restarts in a row, searches stop waiting for the next child, and health reports it.
     private static final int HEALTHY_RESTARTS = 3;
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final SearchSettings settings;
     private final IndexedTopics topics;
     private final SearchPeers peers;
@@ -49,7 +49,7 @@ final class LocalIndexes implements AutoCloseable {
     /// Guarded by this object's monitor.
     private boolean isRunning;
 
-    LocalIndexes(ClusterContext cluster, SearchSettings settings, IndexedTopics topics, SearchPeers peers) {
+    LocalIndexes(ServiceCluster cluster, SearchSettings settings, IndexedTopics topics, SearchPeers peers) {
         this.cluster = cluster;
         this.settings = settings;
         this.topics = topics;

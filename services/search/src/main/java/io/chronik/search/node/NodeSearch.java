@@ -1,14 +1,14 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.search.IndexStatus;
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.client.Impersonation;
+import io.chronik.net.ClientRequest;
 import io.chronik.search.mapping.SearchRefused;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.impersonation.Impersonation;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.search.message.IndexStatus;
+import io.chronik.search.message.SearchResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +30,14 @@ public final class NodeSearch implements AutoCloseable {
             "hits":{"total":{"value":0,"relation":"eq"},"max_score":null,"hits":[]},\
             "chronik":{"building":false,"building_topics":[],"removed_hits":0}}""";
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final IndexedTopics topics;
     private final SearchPeers peers;
     private final LocalIndexes local;
     private final SearchDispatcher dispatcher;
     private final SearchMetrics metrics;
 
-    public NodeSearch(ClusterContext cluster) {
+    public NodeSearch(ServiceCluster cluster) {
         this.cluster = cluster;
         SearchSettings settings = new SearchSettings(cluster);
         peers = new SearchPeers(cluster);

@@ -1,8 +1,8 @@
 package io.chronik.search.node;
 
 import io.chronik.admin.extension.Extension;
-import io.chronik.admin.search.SearchResponse;
 import io.chronik.base.Tags;
+import io.chronik.search.message.SearchResponse;
 import java.util.List;
 
 /// The response to a [PeerRequest].

@@ -1,13 +1,13 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.client.Impersonation;
+import io.chronik.http.protocol.Pause;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
-import io.chronik.server.child.ClusterAccess;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.http.protocol.Pause;
-import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class SearchDispatcher {
     /// A search that crashes the child is not repeated more often than this.
     private static final int MAX_ATTEMPTS = 3;
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final IndexedTopics topics;
     private final LocalIndexes local;
     private final SearchPeers peers;
@@ -46,7 +46,7 @@ final class SearchDispatcher {
     private final SearchSlots forwarding;
 
     SearchDispatcher(
-            ClusterContext cluster,
+            ServiceCluster cluster,
             SearchSettings settings,
             IndexedTopics topics,
             LocalIndexes local,

@@ -1,8 +1,8 @@
 package io.chronik.search.node;
 
 import io.chronik.admin.Json;
-import io.chronik.admin.search.SearchResponse;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.SearchResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

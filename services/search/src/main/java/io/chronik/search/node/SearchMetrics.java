@@ -1,8 +1,8 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.search.IndexStatus;
-import io.chronik.server.metrics.Distribution;
-import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.api.metrics.Distribution;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.search.message.IndexStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

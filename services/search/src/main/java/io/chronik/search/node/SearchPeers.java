@@ -1,9 +1,9 @@
 package io.chronik.search.node;
 
-import io.chronik.server.extension.PeerCall;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.response.ErrorResponses;
-import io.chronik.server.peer.PeerNetwork;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.extension.PeerCall;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.response.ErrorResponses;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class SearchPeers {
     private static final long LIVENESS_CHECK_MS = 200;
     private static final String SILENT = "the node is not responding";
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
 
     /// The connections that carry a search. Guarded by this object's monitor.
     private final Map<Integer, BitSet> busySlots = new HashMap<>();
@@ -32,7 +32,7 @@ final class SearchPeers {
     /// The reason for each node whose last request for copies has failed.
     private final Map<Integer, String> problems = new ConcurrentHashMap<>();
 
-    SearchPeers(ClusterContext cluster) {
+    SearchPeers(ServiceCluster cluster) {
         this.cluster = cluster;
     }
 

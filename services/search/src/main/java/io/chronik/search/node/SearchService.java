@@ -1,13 +1,13 @@
 package io.chronik.search.node;
 
 import io.chronik.admin.extension.Extension;
-import io.chronik.admin.search.SearchRequest;
-import io.chronik.admin.search.SearchResponse;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.extension.Sender;
-import io.chronik.server.extension.SenderService;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.extension.Sender;
+import io.chronik.api.extension.SenderService;
+import io.chronik.search.message.SearchRequest;
+import io.chronik.search.message.SearchResponse;
 import java.util.List;
 
 /// Serves the search requests of the CLI.

@@ -1,18 +1,18 @@
 package io.chronik.search.node;
 
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.child.ChildLaunch;
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ChildMemory.Reservation;
+import io.chronik.api.memory.ProcessBudget;
+import io.chronik.api.memory.ProcessBudget.Child;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.ListValue;
 import io.chronik.search.protocol.IndexingSettings;
-import io.chronik.server.child.ChildLaunch;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.memory.ChildMemory;
-import io.chronik.server.memory.ChildMemory.Reservation;
-import io.chronik.server.memory.ProcessBudget;
-import io.chronik.server.memory.ProcessBudget.Child;
 import java.lang.module.ModuleFinder;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -38,7 +38,7 @@ public final class SearchSettings {
     private final NodeSettings settings;
     private final ChildMemory memory;
 
-    SearchSettings(ClusterContext cluster) {
+    SearchSettings(ServiceCluster cluster) {
         config = cluster.node().config();
         memory = cluster.memory().children();
         settings = config.settings();

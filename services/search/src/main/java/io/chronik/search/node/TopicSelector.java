@@ -1,9 +1,9 @@
 package io.chronik.search.node;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
 import io.chronik.metadata.config.SearchConfig;
 import io.chronik.search.mapping.SearchRefused;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;

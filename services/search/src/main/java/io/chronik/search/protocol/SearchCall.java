@@ -1,8 +1,8 @@
 package io.chronik.search.protocol;
 
-import io.chronik.admin.search.SearchResponse;
-import io.chronik.server.child.ChildProtocol;
-import io.chronik.server.child.ClusterAccess;
+import io.chronik.api.child.ChildProtocol;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.search.message.SearchResponse;
 import java.util.List;
 
 /// What a node asks of its search process. The node has checked the ACLs, and has resolved the topics.

@@ -261,7 +261,7 @@ const NoIndex = (name, query, session, may, settings) => [
   Command(chronik("topic alter", name, "-c", "chronik.search.enable=true")),
 ];
 
-export const TopicSearch = view(({ name, query, session, settings, topic: { may } }) =>
+const TopicSearch = view(({ name, query, session, settings, topic: { may } }) =>
   Stack(
     Loaded(useData("search/indexes"), (all) => {
       const indexes = all.indexes.filter(({ topic }) => topic === name);
@@ -273,3 +273,5 @@ export const TopicSearch = view(({ name, query, session, settings, topic: { may 
     query.do === "record" && Record({ name, query, writing: needs(session, "WRITE", may) }),
   ),
 );
+
+export default { topicTab: { path: "search", title: "Search", view: TopicSearch } };

@@ -1,4 +1,4 @@
-package io.chronik.cli.search;
+package io.chronik.search.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

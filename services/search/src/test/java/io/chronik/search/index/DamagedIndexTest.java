@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.search.IndexStatus;
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.host.files.FileHarm;
+import io.chronik.search.message.IndexStatus;
+import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import io.chronik.search.query.Searches;
-import io.chronik.server.files.FileHarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

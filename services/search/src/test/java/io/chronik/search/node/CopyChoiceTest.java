@@ -1,10 +1,10 @@
 package io.chronik.search.node;
 
-import static io.chronik.admin.search.IndexStatus.State.BUILDING;
-import static io.chronik.admin.search.IndexStatus.State.READY;
+import static io.chronik.search.message.IndexStatus.State.BUILDING;
+import static io.chronik.search.message.IndexStatus.State.READY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.search.message.IndexStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

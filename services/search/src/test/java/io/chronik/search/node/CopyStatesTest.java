@@ -2,7 +2,7 @@ package io.chronik.search.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.search.IndexStatus;
+import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.chronik.search.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.admin.Json;
-import io.chronik.admin.search.SearchResponse;
+import io.chronik.search.message.SearchResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

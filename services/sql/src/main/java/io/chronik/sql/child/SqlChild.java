@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlStats;
-import io.chronik.server.child.ChildServer;
+import io.chronik.api.child.ChildServer;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.engine.EngineQuery;
 import io.chronik.sql.engine.QueryDatabase;
 import io.chronik.sql.engine.QueryInputs;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.TerminalEscapes;

@@ -1,6 +1,6 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
-import io.chronik.admin.sql.ResultFormat;
+import io.chronik.sql.message.ResultFormat;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;

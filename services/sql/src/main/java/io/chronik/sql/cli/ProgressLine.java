@@ -1,6 +1,6 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlStats;
 import java.io.PrintWriter;
 import java.io.Writer;
 

@@ -1,7 +1,7 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
-import io.chronik.admin.sql.SqlQuery;
 import io.chronik.cli.client.Converters;
+import io.chronik.sql.message.SqlQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

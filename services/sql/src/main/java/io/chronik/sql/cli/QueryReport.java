@@ -1,8 +1,8 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.sql.SqlStats;
 import io.chronik.cli.output.Counted;
+import io.chronik.sql.message.SqlStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,17 +1,17 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.sql.ResultFormat;
-import io.chronik.admin.sql.ResultWriter;
-import io.chronik.admin.sql.SqlClient;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
 import io.chronik.cli.output.Counted;
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.sql.message.ResultFormat;
+import io.chronik.sql.message.ResultWriter;
+import io.chronik.sql.message.SqlClient;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

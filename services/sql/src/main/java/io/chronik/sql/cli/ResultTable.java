@@ -1,8 +1,8 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
-import io.chronik.admin.sql.CellKind;
-import io.chronik.admin.sql.SqlPage;
 import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.sql.message.CellKind;
+import io.chronik.sql.message.SqlPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

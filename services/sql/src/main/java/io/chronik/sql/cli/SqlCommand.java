@@ -1,12 +1,12 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.sql.SqlClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.QueryInput;
 import io.chronik.cli.client.StopSignal;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Terminal;
+import io.chronik.sql.message.SqlClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

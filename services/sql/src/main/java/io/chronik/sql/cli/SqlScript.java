@@ -1,4 +1,4 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import java.util.ArrayList;
 import java.util.List;

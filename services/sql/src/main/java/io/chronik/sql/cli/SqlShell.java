@@ -1,4 +1,4 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,7 +1,7 @@
 package io.chronik.sql.engine;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.ReadOnlyCheck;

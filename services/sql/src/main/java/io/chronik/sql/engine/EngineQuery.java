@@ -1,10 +1,10 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.protocol.RunningQuery;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 import io.chronik.sql.prune.Constant;
 import io.chronik.sql.prune.Pruning;
 import io.chronik.sql.syntax.QueryRejected;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.prune.Pruning;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.Rewrite;

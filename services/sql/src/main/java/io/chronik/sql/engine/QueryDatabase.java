@@ -2,7 +2,7 @@ package io.chronik.sql.engine;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.ReadOnlyCheck;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.chronik.admin.Failure;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.UserStatement;

@@ -1,7 +1,7 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.Rewrite;
 import io.chronik.sql.syntax.SqlNames;

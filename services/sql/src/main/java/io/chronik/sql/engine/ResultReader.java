@@ -1,9 +1,9 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.sql.CellKind;
-import io.chronik.admin.sql.Rows;
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.CellKind;
+import io.chronik.sql.message.Rows;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlError;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.syntax.UserStatement;

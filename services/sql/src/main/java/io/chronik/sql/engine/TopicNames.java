@@ -3,7 +3,7 @@ package io.chronik.sql.engine;
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.ScanBounds;

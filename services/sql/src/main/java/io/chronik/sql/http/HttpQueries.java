@@ -2,11 +2,11 @@ package io.chronik.sql.http;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
+import io.chronik.api.authorization.Caller;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import java.util.List;

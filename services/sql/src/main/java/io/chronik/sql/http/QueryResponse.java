@@ -3,12 +3,12 @@ package io.chronik.sql.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Json;
-import io.chronik.admin.sql.ResultFormat;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.http.protocol.Request;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.Response;
+import io.chronik.sql.message.ResultFormat;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.protocol.RunningQuery;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,16 +1,16 @@
 package io.chronik.sql.http;
 
 import io.chronik.admin.JsonObject;
-import io.chronik.admin.sql.ResultFormat;
-import io.chronik.admin.sql.ResultWriter;
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.Call;
-import io.chronik.server.http.Parameter;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.protocol.Response;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.Response;
+import io.chronik.sql.message.ResultFormat;
+import io.chronik.sql.message.ResultWriter;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.SqlQueries;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;

@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 /// The formats in which the CLI and the HTTP API write a result; see [ResultWriter].
 public enum ResultFormat {

@@ -1,8 +1,9 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Json;
+import io.chronik.admin.csv.CsvCells;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

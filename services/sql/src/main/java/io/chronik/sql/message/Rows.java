@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

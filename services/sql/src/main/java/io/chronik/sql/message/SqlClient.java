@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.extension.ExtensionClient;

@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 /// Why a query failed. The message is for the user.
 public record SqlError(Kind kind, String message) {

@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;

@@ -1,4 +1,4 @@
-package io.chronik.admin.sql;
+package io.chronik.sql.message;
 
 import java.util.List;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.sql.SqlPage;
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ChildMemory.Reservation;
+import io.chronik.api.memory.ProcessBudget.Child;
 import io.chronik.base.Lane;
-import io.chronik.server.memory.ChildMemory;
-import io.chronik.server.memory.ChildMemory.Reservation;
-import io.chronik.server.memory.ProcessBudget.Child;
+import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;

@@ -1,18 +1,18 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.memory.ChildMemory;
+import io.chronik.api.memory.ProcessBudget;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.child.ClusterAccess;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.memory.ChildMemory;
-import io.chronik.server.memory.ProcessBudget;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
@@ -52,7 +52,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private static final Set<SqlError.Kind> LOGGED_ERRORS =
             Set.of(SqlError.Kind.NOT_AUTHORIZED, SqlError.Kind.UNAVAILABLE, SqlError.Kind.ENGINE);
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final NodeSettings settings;
     private final int concurrency;
     private final ChildPool pool;
@@ -68,7 +68,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     /// The queries that have a child, each with the readable topics that its text seems to name.
     private final Map<PageSlot, List<String>> reading = new ConcurrentHashMap<>();
 
-    public NodeQueries(ClusterContext cluster, EngineProcesses processes) {
+    public NodeQueries(ServiceCluster cluster, EngineProcesses processes) {
         this.cluster = cluster;
         settings = cluster.node().config().settings();
         ChildMemory memory = cluster.memory().children();

@@ -1,8 +1,8 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.RunningQuery;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlStats;
-import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.chronik.sql.node;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.server.child.ChildEnded;
+import io.chronik.api.child.ChildEnded;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;

@@ -1,16 +1,16 @@
 package io.chronik.sql.node;
 
 import io.chronik.admin.extension.Extension;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlRequest;
-import io.chronik.admin.sql.SqlStats;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.extension.Sender;
-import io.chronik.server.extension.SenderService;
-import io.chronik.server.net.ClientConnection;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.extension.Sender;
+import io.chronik.api.extension.SenderService;
+import io.chronik.net.ClientConnection;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlRequest;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import java.time.Duration;

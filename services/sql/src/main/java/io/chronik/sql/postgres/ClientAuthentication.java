@@ -2,13 +2,13 @@ package io.chronik.sql.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.auth.AnonymousAccess;
-import io.chronik.server.http.auth.UserDirectory.User;
-import io.chronik.server.logging.RateLimitedLogger;
-import io.chronik.server.security.NodeSecurity;
-import io.chronik.server.security.ScramLogin;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientSecurity;
+import io.chronik.api.authorization.ScramLogin;
+import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.UserDirectory.User;
 import io.chronik.sql.postgres.wire.Body;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.Replies;
@@ -54,7 +54,7 @@ final class ClientAuthentication {
         Body receive() throws IOException;
     }
 
-    private final NodeSecurity security;
+    private final ClientSecurity security;
     private final AnonymousAccess anonymous;
 
     /// By the hash of the address. A failure keeps its permit during the delay, so more connections give no more
@@ -63,7 +63,7 @@ final class ClientAuthentication {
             .limit(61)
             .toList();
 
-    ClientAuthentication(NodeSecurity security, AnonymousAccess anonymous) {
+    ClientAuthentication(ClientSecurity security, AnonymousAccess anonymous) {
         this.security = security;
         this.anonymous = anonymous;
     }

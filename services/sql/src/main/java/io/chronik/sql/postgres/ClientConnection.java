@@ -1,8 +1,8 @@
 package io.chronik.sql.postgres;
 
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.http.auth.UserDirectory.User;
-import io.chronik.server.net.tls.Encryption;
+import io.chronik.api.authorization.Caller;
+import io.chronik.http.auth.UserDirectory.User;
+import io.chronik.net.tls.Encryption;
 import io.chronik.sql.postgres.session.ClientSession;
 import io.chronik.sql.postgres.wire.Body;
 import io.chronik.sql.postgres.wire.ClientMessage;

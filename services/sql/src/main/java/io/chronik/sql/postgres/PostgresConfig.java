@@ -1,11 +1,11 @@
 package io.chronik.sql.postgres;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.auth.AnonymousAccess;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.auth.AnonymousAccess;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;

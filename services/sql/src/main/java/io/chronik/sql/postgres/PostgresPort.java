@@ -1,13 +1,13 @@
 package io.chronik.sql.postgres;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.net.NetworkMeter;
-import io.chronik.server.net.listener.CustomProtocolListener;
-import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.TlsRejections;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.security.NodeSecurity;
+import io.chronik.api.authorization.ClientSecurity;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.net.NetworkMeter;
+import io.chronik.net.listener.CustomProtocolListener;
+import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.TlsRejections;
+import io.chronik.net.transport.BindFailure;
 import io.chronik.sql.postgres.session.ClientSession;
 import io.chronik.sql.protocol.SqlQueries;
 import io.netty.channel.socket.SocketChannel;
@@ -43,7 +43,7 @@ public final class PostgresPort implements AutoCloseable {
     private final CustomProtocolListener listener;
 
     /// Binds the port and starts to serve.
-    public PostgresPort(PostgresConfig config, NodeSecurity security, SqlQueries queries, FeatureGuard guard)
+    public PostgresPort(PostgresConfig config, ClientSecurity security, SqlQueries queries, FeatureGuard guard)
             throws BindFailure {
         shared = new Shared(
                 security.encryptionOf(config.tlsSource()),

@@ -1,7 +1,7 @@
 package io.chronik.sql.process;
 
-import io.chronik.server.child.ChildProcess;
-import io.chronik.server.memory.ChildMemory.Reservation;
+import io.chronik.api.child.ChildProcess;
+import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,15 +1,15 @@
 package io.chronik.sql.process;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.child.ChildEnded;
-import io.chronik.server.child.ChildGroup;
-import io.chronik.server.child.ChildLaunch;
-import io.chronik.server.child.ChildProtocol;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.memory.ChildMemory.Reservation;
-import io.chronik.server.memory.ProcessBudget;
+import io.chronik.api.child.ChildEnded;
+import io.chronik.api.child.ChildGroup;
+import io.chronik.api.child.ChildLaunch;
+import io.chronik.api.child.ChildProtocol;
+import io.chronik.api.memory.ChildMemory.Reservation;
+import io.chronik.api.memory.ProcessBudget;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.net.JarURLConnection;

@@ -1,9 +1,9 @@
 package io.chronik.sql.protocol;
 
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.server.child.ChildProtocol;
-import io.chronik.server.child.ClusterAccess;
+import io.chronik.api.child.ChildProtocol;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import java.time.Duration;
 
 /// A request to a child, which runs one query at a time. The response is the query's next page, or only its

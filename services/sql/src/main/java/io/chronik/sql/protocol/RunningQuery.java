@@ -1,6 +1,6 @@
 package io.chronik.sql.protocol;
 
-import io.chronik.admin.sql.SqlPage;
+import io.chronik.sql.message.SqlPage;
 import java.time.Duration;
 
 /// A query whose result is read page by page. It runs only a few pages ahead of its reader.

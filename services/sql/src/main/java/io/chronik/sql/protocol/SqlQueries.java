@@ -1,7 +1,7 @@
 package io.chronik.sql.protocol;
 
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.server.authorization.Caller;
+import io.chronik.api.authorization.Caller;
+import io.chronik.sql.message.SqlQuery;
 
 /// The queries of one node, for all ways of asking. Thread-safe.
 public interface SqlQueries {

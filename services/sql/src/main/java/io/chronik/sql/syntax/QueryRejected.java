@@ -1,6 +1,6 @@
 package io.chronik.sql.syntax;
 
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 
 /// A query cannot run, or cannot go on. The message is for its user.
 public final class QueryRejected extends RuntimeException {

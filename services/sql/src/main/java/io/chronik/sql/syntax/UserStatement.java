@@ -1,6 +1,6 @@
 package io.chronik.sql.syntax;
 
-import io.chronik.admin.sql.SqlError;
+import io.chronik.sql.message.SqlError;
 
 /// A statement as a query and what to do with it. DuckDB has no syntax tree for `EXPLAIN`, and its `SHOW TABLES` knows
 /// no topics, so these are recognized here.

@@ -2,7 +2,7 @@ package io.chronik.sql.table;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.table.scan.LogReads;
 import io.chronik.sql.table.scan.ScanCounters;
 import io.chronik.sql.table.scan.ScanFunction;

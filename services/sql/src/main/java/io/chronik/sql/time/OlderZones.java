@@ -2,14 +2,14 @@ package io.chronik.sql.time;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.records.LocalReplicas;
+import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.isolation.FeatureGuard;
-import io.chronik.server.partitions.PartitionRegistry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -34,7 +34,7 @@ final class OlderZones {
     private static final Logger LOG = LoggerFactory.getLogger(OlderZones.class);
     private static final int READ_BYTES = 1 << 20;
 
-    private final PartitionRegistry replicas;
+    private final LocalReplicas replicas;
     private final FeatureGuard guard;
     private final Map<TopicIdPartition, Learned> learned = new ConcurrentHashMap<>();
     private final Set<TopicIdPartition> queued = ConcurrentHashMap.newKeySet();
@@ -49,7 +49,7 @@ final class OlderZones {
     /// Of committed records below `endOffset`, which can change only with the leader epoch.
     private record Learned(int leaderEpoch, long endOffset, TimeOrder order) {}
 
-    OlderZones(PartitionRegistry replicas, FeatureGuard guard) {
+    OlderZones(LocalReplicas replicas, FeatureGuard guard) {
         this.replicas = replicas;
         this.guard = guard;
     }

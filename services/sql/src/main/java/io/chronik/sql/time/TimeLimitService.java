@@ -3,6 +3,11 @@ package io.chronik.sql.time;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.TimeLimits;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.extension.ExtensionService;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
@@ -10,11 +15,6 @@ import io.chronik.log.read.TimeOrder;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.extension.ExtensionService;
-import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +27,10 @@ public final class TimeLimitService implements ExtensionService<TimeLimits, Time
     private static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
     private static final long DOWNLOAD_WAIT_S = 5;
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final OlderZones olderZones;
 
-    public TimeLimitService(ClusterContext cluster) {
+    public TimeLimitService(ServiceCluster cluster) {
         this.cluster = cluster;
         olderZones = new OlderZones(cluster.replicas(), cluster.node().guard());
     }

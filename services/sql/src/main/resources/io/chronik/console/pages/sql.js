@@ -174,4 +174,6 @@ const SqlPage = view(({ query, session }) => {
   );
 });
 
-export default { path: "sql", title: "SQL", key: "q", group: "Data", order: 25, list: SqlPage };
+const topicLink = (name) => tags.a({ href: href(["sql"], { q: firstRows(name) }) }, "Query with SQL");
+
+export default { path: "sql", title: "SQL", key: "q", group: "Data", order: 25, list: SqlPage, topicLink };

@@ -1,12 +1,12 @@
-package io.chronik.cli.sql;
+package io.chronik.sql.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.sql.Rows;
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.Rows;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlStats;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

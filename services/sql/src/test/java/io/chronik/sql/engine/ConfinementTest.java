@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlError.Kind;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlError.Kind;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.UserStatement;

@@ -5,7 +5,7 @@ import static io.chronik.sql.engine.RandomQueries.HOUR_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.message.SqlQuery;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
 import io.chronik.sql.copies.query.QueryCopies;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.protocol.RunningQuery;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.chronik.sql.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlStats;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.sql.SqlClient;
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
 import io.chronik.server.TestCluster;
+import io.chronik.sql.message.SqlClient;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.catalog.Catalog;
 import io.chronik.sql.postgres.catalog.EmptyResults;
 import io.chronik.sql.postgres.catalog.SessionFacts;

@@ -1,7 +1,7 @@
 package io.chronik.sql.table;
 
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlStats;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;

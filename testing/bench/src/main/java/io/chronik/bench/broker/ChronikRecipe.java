@@ -35,7 +35,8 @@ public record ChronikRecipe(Path launcher, Map<String, String> settings) impleme
                 directory.resolve("data").toString()));
         if (seat.listeners().isEmpty()) command.addAll(List.of("--listen", seat.address()));
         else command.addAll(List.of("--set", "listeners=" + seat.allListeners()));
-        command.addAll(List.of("--internal", seat.internalAddress(), "--http", "off"));
+        command.addAll(List.of("--internal", seat.internalAddress()));
+        if (!settings.containsKey("chronik.http.listener")) command.addAll(List.of("--http", "off"));
         if (seat.isJoining())
             command.addAll(List.of("--node-id", Integer.toString(seat.id()), "--join", seat.internalAddress(0)));
         else if (!seat.isAlone())

@@ -4,9 +4,9 @@ import static io.chronik.bench.cases.FirstContact.awaitMetadata;
 import static io.chronik.bench.cases.FirstContact.secondsSince;
 
 import io.chronik.bench.broker.BrokerProcess;
+import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
-import io.chronik.bench.load.RegistryCalls;
 import io.chronik.bench.load.Topics;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -30,16 +30,16 @@ final class LargeRegistry {
     private static final int WARM_UP_SECONDS = 3;
     private static final int READ_SECONDS = 5;
 
-    private final RegistryCalls registry;
+    private final HttpCalls registry;
 
     /// By `subject * VERSIONS + version`.
     private final int[] ids = new int[SUBJECTS * VERSIONS];
 
-    private LargeRegistry(RegistryCalls registry) {
+    private LargeRegistry(HttpCalls registry) {
         this.registry = registry;
     }
 
-    static Measured measure(BrokerProcess broker, RegistryCalls registry) {
+    static Measured measure(BrokerProcess broker, HttpCalls registry) {
         return new LargeRegistry(registry).measure(broker);
     }
 
@@ -64,8 +64,8 @@ final class LargeRegistry {
 
     private void fill() {
         Topics.await(() -> responds("/subjects"));
-        inParallel(RegistryCalls.MAX_CONNECTIONS, first -> {
-            for (int subject = first; subject < SUBJECTS; subject += RegistryCalls.MAX_CONNECTIONS) {
+        inParallel(HttpCalls.MAX_CONNECTIONS, first -> {
+            for (int subject = first; subject < SUBJECTS; subject += HttpCalls.MAX_CONNECTIONS) {
                 for (int version = 0; version < VERSIONS; version++) {
                     ids[subject * VERSIONS + version] =
                             registry.register("topic-" + subject + "-value", schema(subject, version));

@@ -1,12 +1,15 @@
 package io.chronik.bench.cases;
 
 import io.chronik.bench.broker.BrokerCluster;
+import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.query.QueriedNode;
 import io.chronik.bench.query.SearchMeasurement;
 import io.chronik.bench.query.SqlMeasurement;
 import io.chronik.bench.query.VectorMeasurement;
+import io.chronik.net.transport.ReservedPort;
 import java.util.List;
+import java.util.Map;
 
 /// SQL and search on one node with its default settings.
 ///
@@ -31,10 +34,14 @@ public record Queries(int records) {
 
     private static Case.LifecycleRun onNode(Measurement measurement) {
         return (recipe, work) -> {
-            try (BrokerCluster cluster = BrokerCluster.start(recipe, work, 1)) {
-                FirstContact.awaitMetadata(cluster.node(1));
-                try (QueriedNode node = new QueriedNode(cluster.target(), work)) {
-                    return measurement.on(node);
+            try (ReservedPort port = ReservedPort.onLoopback()) {
+                String address = "127.0.0.1:" + port.handOver().getPort();
+                try (BrokerCluster cluster =
+                        BrokerCluster.start(recipe.with(Map.of("chronik.http.listener", address)), work, 1)) {
+                    FirstContact.awaitMetadata(cluster.node(1));
+                    try (QueriedNode node = new QueriedNode(cluster.target(), new HttpCalls(address), work)) {
+                        return measurement.on(node);
+                    }
                 }
             } catch (Exception e) {
                 throw new IllegalStateException(e);

@@ -2,9 +2,9 @@ package io.chronik.bench.cases;
 
 import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Recipe;
+import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.Measured;
-import io.chronik.bench.load.RegistryCalls;
-import io.chronik.server.net.transport.ReservedPort;
+import io.chronik.net.transport.ReservedPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,13 @@ public final class RegistryCases {
         cases.add(new Case.Lifecycle(PAYLOAD_CHECK, brokers, 5, onNode(new ValidatedProduce("payload")::measure)));
     }
 
-    private static Case.LifecycleRun onNode(BiFunction<BrokerProcess, RegistryCalls, Measured> run) {
+    private static Case.LifecycleRun onNode(BiFunction<BrokerProcess, HttpCalls, Measured> run) {
         return (Recipe recipe, Path work) -> {
             try (ReservedPort port = ReservedPort.onLoopback()) {
                 String address = "127.0.0.1:" + port.handOver().getPort();
                 try (BrokerProcess broker =
                         BrokerProcess.start(recipe.with(Map.of("chronik.registry.listener", address)), work)) {
-                    return run.apply(broker, new RegistryCalls(address));
+                    return run.apply(broker, new HttpCalls(address));
                 }
             }
         };

@@ -5,9 +5,9 @@ import static io.chronik.bench.cases.FirstContact.targetOf;
 
 import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.load.AvroOrder;
+import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
-import io.chronik.bench.load.RegistryCalls;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ record ValidatedProduce(String level) {
     private static final double WARM_UP_SECONDS = 2;
     private static final double SECONDS = 2.5;
 
-    Measured measure(BrokerProcess broker, RegistryCalls registry) {
+    Measured measure(BrokerProcess broker, HttpCalls registry) {
         awaitMetadata(broker);
         Target target = targetOf(broker);
         try (Topics topics = new Topics(target)) {
@@ -34,7 +34,7 @@ record ValidatedProduce(String level) {
         }
     }
 
-    private Measured produce(Target target, Topics topics, RegistryCalls registry, boolean validated, double seconds) {
+    private Measured produce(Target target, Topics topics, HttpCalls registry, boolean validated, double seconds) {
         String topic = topics.createReplicated(
                 PARTITIONS, 1, Map.of("chronik.value.schema.validation", validated ? level : "off"));
         try {

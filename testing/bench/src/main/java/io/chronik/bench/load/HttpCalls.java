@@ -12,8 +12,8 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.Map;
 
-/// Calls a schema registry's REST API over persistent connections, as the Java serializers do. Thread-safe.
-public record RegistryCalls(String address) {
+/// Calls a node's HTTP API or a schema registry over persistent connections, as the Java serializers do. Thread-safe.
+public record HttpCalls(String address) {
     /// The most threads that get a persistent connection each.
     public static final int MAX_CONNECTIONS = 16;
 
@@ -26,12 +26,21 @@ public record RegistryCalls(String address) {
 
     /// Registers an Avro schema, and returns its id.
     public int register(String subject, String schema) {
+        return post(
+                        "/subjects/" + subject + "/versions",
+                        JSON.valueToTree(Map.of("schema", schema)).toString())
+                .required("id")
+                .asInt();
+    }
+
+    /// @throws UncheckedIOException unless the status is 200
+    public JsonNode post(String path, String json) {
         try {
-            HttpURLConnection connection = open("/subjects/" + subject + "/versions");
+            HttpURLConnection connection = open(path);
             connection.setDoOutput(true);
-            connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
-            connection.getOutputStream().write(JSON.writeValueAsBytes(Map.of("schema", schema)));
-            return read(connection).required("id").asInt();
+            connection.setRequestProperty("Content-Type", "application/json");
+            connection.getOutputStream().write(json.getBytes(UTF_8));
+            return read(connection);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -54,7 +63,7 @@ public record RegistryCalls(String address) {
         var connection = (HttpURLConnection)
                 URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout(TIMEOUT_MS);
-        connection.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json");
+        connection.setRequestProperty("Accept", "application/json");
         return connection;
     }
 

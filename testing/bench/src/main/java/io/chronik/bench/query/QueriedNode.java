@@ -2,22 +2,13 @@ package io.chronik.bench.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.search.IndexStatus;
-import io.chronik.admin.search.SearchRequest;
-import io.chronik.admin.search.SearchResponse;
-import io.chronik.admin.sql.SqlClient;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
 import io.chronik.bench.machine.ProcessFigures;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +18,8 @@ import java.util.function.IntToLongFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jspecify.annotations.Nullable;
 
-/// A client of one node, which fills topics and queries them as the CLI does.
+/// A client of one node, which fills topics and queries them over HTTP.
 public final class QueriedNode implements AutoCloseable {
     static final int PARTITIONS = 6;
     static final JsonMapper JSON = new JsonMapper();
@@ -41,20 +31,20 @@ public final class QueriedNode implements AutoCloseable {
     final Path work;
 
     private final Target target;
-    private final SqlClient sql;
-    private final ExtensionClient extensions;
+    private final HttpCalls http;
     private final KafkaProducer<String, String> producer;
 
-    record Answer(List<List<@Nullable String>> rows, SqlStats stats) {}
+    record Answer(List<List<String>> rows, long bytesRead, long recordsRead, long parquetRecords) {}
+
+    record Index(long documents, long sizeBytes) {}
 
     /// @param work a directory for the peers' files
-    public QueriedNode(Target target, Path work) {
+    public QueriedNode(Target target, HttpCalls http, Path work) {
+        this.http = http;
         this.target = target;
         this.work = work;
         Map<String, Object> settings = target.settings(Map.of("bootstrap.servers", target.bootstrap()));
         topics = new Topics(target);
-        sql = new SqlClient(settings);
-        extensions = new ExtensionClient(settings);
         producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
@@ -83,35 +73,37 @@ public final class QueriedNode implements AutoCloseable {
     }
 
     Answer query(String text) {
-        List<List<@Nullable String>> rows = new ArrayList<>();
-        try (SqlClient.Result result = sql.query(SqlQuery.of(text))) {
-            while (true) {
-                SqlPage page = result.next();
-                if (page.error().isPresent())
-                    throw new IllegalStateException(page.error().get().message());
-                rows.addAll(page.rows());
-                if (page.isLast()) return new Answer(rows, page.stats());
-            }
-        }
+        JsonNode result =
+                http.post("/v1/sql", JSON.valueToTree(Map.of("query", text)).toString());
+        JsonNode stats = result.required("stats");
+        return new Answer(
+                result.required("rows")
+                        .valueStream()
+                        .map(row -> row.valueStream().map(JsonNode::asText).toList())
+                        .toList(),
+                stats.required("bytesRead").asLong(),
+                stats.required("recordsRead").asLong(),
+                stats.required("parquetRecords").asLong());
     }
 
     /// The hits of a search.
-    JsonNode search(String topic, String body) throws IOException {
-        var reply = (SearchResponse.Reply)
-                extensions.send(SearchRequest.EXTENSION, new SearchRequest.Search(List.of(topic), body));
-        if (reply.status() != 200) throw new IllegalStateException(reply.json());
-        return JSON.readTree(reply.json()).path("hits").path("hits");
+    JsonNode search(String topic, String body) {
+        return http.post("/v1/search/" + topic + "/_search", body).path("hits").path("hits");
     }
 
-    Optional<IndexStatus> index(String topic) {
-        var all = (SearchResponse.Indexes) extensions.send(SearchRequest.EXTENSION, new SearchRequest.Status());
-        return all.indexes().stream()
-                .filter(index -> index.topic().equals(topic))
+    Optional<Index> index(String topic) {
+        return http.get("/v1/search/indexes")
+                .required("indexes")
+                .valueStream()
+                .filter(index -> index.path("topic").asText().equals(topic))
+                .map(index -> new Index(
+                        index.path("documents").asLong(),
+                        index.path("sizeBytes").asLong()))
                 .findFirst();
     }
 
     /// Waits until the topic's index has at least this many documents.
-    IndexStatus awaitIndex(String topic, long documents) {
+    Index awaitIndex(String topic, long documents) {
         Timing.await(() ->
                 index(topic).filter(index -> index.documents() >= documents).isPresent());
         return index(topic).orElseThrow();
@@ -139,8 +131,6 @@ public final class QueriedNode implements AutoCloseable {
     @Override
     public void close() {
         producer.close();
-        extensions.close();
-        sql.close();
         topics.close();
     }
 }

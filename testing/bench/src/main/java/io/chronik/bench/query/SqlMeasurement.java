@@ -1,6 +1,5 @@
 package io.chronik.bench.query;
 
-import io.chronik.admin.sql.SqlStats;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
 import io.chronik.bench.machine.ProcessFigures;
@@ -102,7 +101,7 @@ public record SqlMeasurement(QueriedNode node, int records) {
                                 payments.timestampMs(records / 2 + count) - 1));
         if (!answer.rows().equals(List.of(List.of(Integer.toString(count)))))
             throw new IllegalStateException("wrong count: " + answer.rows());
-        return answer.stats().bytesRead();
+        return answer.bytesRead();
     }
 
     private long peakResidentBytes(String query) throws IOException {
@@ -145,10 +144,10 @@ public record SqlMeasurement(QueriedNode node, int records) {
                 .formatted(topic, records / QueriedNode.PARTITIONS - 1);
         Timing.await(() -> {
             LockSupport.parkNanos(2_000_000_000);
-            SqlStats stats = node.query(tail).stats();
+            QueriedNode.Answer stats = node.query(tail);
             return stats.parquetRecords() == stats.recordsRead();
         });
-        if (node.query(groupBy(topic)).stats().parquetRecords() != records)
+        if (node.query(groupBy(topic)).parquetRecords() != records)
             throw new IllegalStateException("the copies are incomplete");
     }
 }

@@ -1,9 +1,9 @@
-package io.chronik.server.net.listener;
+package io.chronik.net.listener;
 
-import io.chronik.server.net.NetworkSettings;
-import io.chronik.server.net.frame.FrameReader;
-import io.chronik.server.net.frame.FrameReader.Frame;
-import io.chronik.server.net.frame.MemoryBudget;
+import io.chronik.net.NetworkSettings;
+import io.chronik.net.frame.FrameReader;
+import io.chronik.net.frame.FrameReader.Frame;
+import io.chronik.net.frame.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.nio.ByteBuffer;

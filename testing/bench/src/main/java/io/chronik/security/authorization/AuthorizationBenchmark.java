@@ -1,18 +1,18 @@
 package io.chronik.security.authorization;
 
 import io.chronik.base.Lane;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientConnection.CloseEvent;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.authorization.core.CoreAuthorization;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientConnection.CloseEvent;
-import io.chronik.server.net.ClientRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

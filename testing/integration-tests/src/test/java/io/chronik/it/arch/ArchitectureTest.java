@@ -25,6 +25,10 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("io/chronik/it/") && !location.contains("-tests.jar"))
             .importPackages("io.chronik");
 
+    private static final String[] BELOW_THE_NODE = {
+        "base", "log", "metadata", "replication", "coordinators", "admin", "host", "net", "tls", "http", "api"
+    };
+
     private static final String[] PURE = {
         "io.chronik.base..", "io.chronik.metadata..", "io.chronik.replication..", "io.chronik.queues.partition.."
     };
@@ -107,7 +111,7 @@ class ArchitectureTest {
                         "io.chronik.server.api..",
                         "io.chronik.groups.api..",
                         "io.chronik.transactions.api..",
-                        "io.chronik.server.config..")
+                        "io.chronik.host.config..")
                 .should()
                 .dependOnClassesThat(named("java.lang.Thread"))
                 .check(CLASSES);
@@ -125,18 +129,32 @@ class ArchitectureTest {
         mayUse("schemas", "base");
         mayUse("objectstore", "base");
         mayUse("admin", "base", "schemas");
-        String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
+        mayUse("host", "base", "log", "metadata");
+        mayUse("net", "base", "log", "metadata", "host");
+        mayUse("tls", "base", "log", "metadata", "host", "net");
+        mayUse("http", "base", "metadata", "admin", "host", "net");
+        mayUse("api", BELOW_THE_NODE);
         for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
-            mayUse(module, core);
+            mayUse(module, belowTheNodeAnd("server"));
         }
-        mayUse("tiers", Stream.concat(Stream.of(core), Stream.of("objectstore")).toArray(String[]::new));
-        String[] coreAndSchemas =
-                Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
-        for (String module : List.of("registry", "console", "search")) mayUse(module, coreAndSchemas);
-        mayUse(
-                "sql",
-                Stream.concat(Stream.of(coreAndSchemas), Stream.of("objectstore"))
-                        .toArray(String[]::new));
+        mayUse("tiers", belowTheNodeAnd("server", "objectstore"));
+        mayUse("console", belowTheNodeAnd("server", "schemas"));
+        for (String service : List.of("registry", "search", "sql")) {
+            mayUse(service, belowTheNodeAnd("schemas", "objectstore", "cli.client", "cli.output"));
+        }
+    }
+
+    @Test
+    void theApiOfServicesStaysSmall() {
+        assertThat(CLASSES.stream()
+                        .filter(type -> type.getPackageName().startsWith("io.chronik.api"))
+                        .filter(type ->
+                                type.isTopLevelClass() && !type.getSimpleName().equals("package-info")))
+                .hasSizeBetween(1, 55);
+    }
+
+    private static String[] belowTheNodeAnd(String... others) {
+        return Stream.concat(Stream.of(BELOW_THE_NODE), Stream.of(others)).toArray(String[]::new);
     }
 
     private static void mayUse(String module, String... others) {

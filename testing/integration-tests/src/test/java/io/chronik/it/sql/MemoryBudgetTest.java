@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.chronik.admin.sql.SqlError;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.Program;
 import io.chronik.it.node.TempDirs;
+import io.chronik.sql.message.SqlError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

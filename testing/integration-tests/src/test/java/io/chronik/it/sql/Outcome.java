@@ -2,10 +2,10 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.sql.SqlClient;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlQuery;
+import io.chronik.sql.message.SqlClient;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

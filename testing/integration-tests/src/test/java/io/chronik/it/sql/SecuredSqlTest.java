@@ -4,7 +4,6 @@ import static io.chronik.it.sql.SqlNode.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.sql.SqlError.Kind;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -12,6 +11,7 @@ import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.security.SecurityCommands;
+import io.chronik.sql.message.SqlError.Kind;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

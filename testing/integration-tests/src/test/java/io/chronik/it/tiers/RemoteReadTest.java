@@ -7,14 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.record.LeaderClient;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import io.chronik.tiers.format.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;

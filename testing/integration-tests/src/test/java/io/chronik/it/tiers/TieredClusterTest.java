@@ -3,6 +3,7 @@ package io.chronik.it.tiers;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.HealthChecks;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
@@ -13,7 +14,6 @@ import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Soak;
 import io.chronik.objectstore.s3.FaultyProxy;
 import io.chronik.objectstore.s3.SeaweedFs;
-import io.chronik.server.feature.HealthChecks;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.chronik.simulator.client;
 
-import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientRequest;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.ServerEnd;
 import io.chronik.simulator.SimulatedNode;

@@ -1,11 +1,12 @@
 package io.chronik.simulator.client;
 
+import io.chronik.api.records.BatchCheck;
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.records.BatchCheck;
+import io.chronik.net.response.RequestOutcome;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.ListOffsetsHandler;
@@ -14,7 +15,6 @@ import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.net.response.RequestOutcome;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.ServerEnd;
 import io.chronik.simulator.SimulatedNode;

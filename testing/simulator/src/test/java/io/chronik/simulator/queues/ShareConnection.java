@@ -2,7 +2,7 @@ package io.chronik.simulator.queues;
 
 import static io.chronik.simulator.oracle.Oracle.check;
 
-import io.chronik.server.api.ApiHandler;
+import io.chronik.api.request.ApiHandler;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.ServerEnd;
 import io.chronik.simulator.SimulatedNode;

@@ -1,7 +1,7 @@
 package io.chronik.simulator.queues;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.environment.SeededRandom;

@@ -2,11 +2,11 @@ package io.chronik.simulator.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;

@@ -5,7 +5,7 @@ import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.quorum.directory.NodeProperties;
-import io.chronik.server.tls.ClusterTls;
+import io.chronik.tls.ClusterTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;

@@ -1,8 +1,8 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.tls.InvalidKeysException;
-import io.chronik.server.tls.Pem;
+import io.chronik.tls.InvalidKeysException;
+import io.chronik.tls.Pem;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;

@@ -4,7 +4,7 @@ import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

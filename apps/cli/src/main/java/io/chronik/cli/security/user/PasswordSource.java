@@ -2,7 +2,7 @@ package io.chronik.cli.security.user;
 
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Terminal;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

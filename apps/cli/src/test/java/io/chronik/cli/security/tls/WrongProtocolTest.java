@@ -3,10 +3,10 @@ package io.chronik.cli.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,13 +1,13 @@
 package io.chronik.tiers.backup.cut;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Backoff;
 import io.chronik.base.Tags;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.coordinator.CommitPause;
-import io.chronik.server.extension.PeerCall;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.tiers.copy.Copier;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.chronik.tiers.backup.point;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.text.TextFile;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.config.HostPort;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.text.TextFile;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.InvalidPathException;

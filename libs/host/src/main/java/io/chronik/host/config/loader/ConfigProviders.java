@@ -1,9 +1,9 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.loader.ConfigProvider.Kind;
+import io.chronik.host.config.loader.ConfigProvider.Unresolved;
 import io.chronik.metadata.config.ListValue;
 import io.chronik.metadata.config.Placeholder;
-import io.chronik.server.config.loader.ConfigProvider.Kind;
-import io.chronik.server.config.loader.ConfigProvider.Unresolved;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

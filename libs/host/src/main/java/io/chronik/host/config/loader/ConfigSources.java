@@ -1,10 +1,10 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.text.PropertiesFile;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

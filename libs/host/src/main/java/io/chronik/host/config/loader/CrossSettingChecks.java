@@ -1,7 +1,7 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.InvalidSettingRead;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.InvalidSettingRead;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

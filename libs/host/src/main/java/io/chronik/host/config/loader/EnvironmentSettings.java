@@ -1,7 +1,7 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.validation.DynamicQuorumParser;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.validation.DynamicQuorumParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import java.util.List;
 import java.util.Optional;

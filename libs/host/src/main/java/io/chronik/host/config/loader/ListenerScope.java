@@ -1,8 +1,8 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.ListenerSettingName;
 import io.chronik.metadata.config.ListValue;
 import io.chronik.metadata.config.Treatment;
-import io.chronik.server.config.ListenerSettingName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;

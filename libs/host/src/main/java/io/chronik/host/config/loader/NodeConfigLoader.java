@@ -1,23 +1,23 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.Listeners;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeConfig.Network;
+import io.chronik.host.config.NodeConfig.Storage;
+import io.chronik.host.config.NodeConfig.Topics;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.validation.ClusterConfigParser;
+import io.chronik.host.config.validation.GroupConfigValidator;
+import io.chronik.host.config.validation.ListenerConfigParser;
+import io.chronik.host.config.validation.ZooKeeperConfigValidator;
 import io.chronik.log.config.TailOptions;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Printable;
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeConfig.Network;
-import io.chronik.server.config.NodeConfig.Storage;
-import io.chronik.server.config.NodeConfig.Topics;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.validation.ClusterConfigParser;
-import io.chronik.server.config.validation.GroupConfigValidator;
-import io.chronik.server.config.validation.ListenerConfigParser;
-import io.chronik.server.config.validation.ZooKeeperConfigValidator;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

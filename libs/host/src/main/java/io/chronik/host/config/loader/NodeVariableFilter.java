@@ -1,4 +1,4 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;

@@ -1,4 +1,4 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 /// A setting as the operator wrote it. `origin` is its source for messages: a file and line, a variable, or a flag.
 record RawSetting(String name, String value, String origin) {}

@@ -1,14 +1,14 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
+import io.chronik.host.config.ListenerSettingName;
+import io.chronik.host.config.loader.ConfigProviders.Resolution;
+import io.chronik.host.config.validation.DataDirectoryValidator;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Placeholder;
 import io.chronik.metadata.config.Treatment;
 import io.chronik.metadata.config.ValueSuggestion;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.config.ListenerSettingName;
-import io.chronik.server.config.loader.ConfigProviders.Resolution;
-import io.chronik.server.config.validation.DataDirectoryValidator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

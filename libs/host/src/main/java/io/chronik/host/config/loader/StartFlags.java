@@ -1,4 +1,4 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,6 @@
 ///
 /// Start reading at [NodeConfigLoader]. Relies on `config.validation` for the checks that span several settings.
 @NullMarked
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import java.io.IOException;
 import java.io.StreamTokenizer;

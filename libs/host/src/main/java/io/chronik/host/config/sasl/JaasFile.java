@@ -1,7 +1,7 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.text.TextFile;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

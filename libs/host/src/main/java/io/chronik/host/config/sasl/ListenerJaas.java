@@ -1,8 +1,8 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.sasl.JaasEntry.Malformed;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.JaasEntry.Malformed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import java.net.URI;
 import java.util.List;

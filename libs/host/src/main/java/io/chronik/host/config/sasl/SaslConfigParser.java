@@ -1,8 +1,8 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.sasl.SaslConfig.Bearer;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

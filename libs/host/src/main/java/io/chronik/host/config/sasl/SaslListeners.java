@@ -1,10 +1,10 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

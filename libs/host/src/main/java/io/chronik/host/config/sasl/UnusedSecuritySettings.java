@@ -1,10 +1,10 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.ListenerSettingName;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.ListenerSettingName;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

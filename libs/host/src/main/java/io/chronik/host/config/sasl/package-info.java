@@ -3,6 +3,6 @@
 ///
 /// Start reading at [SaslListeners].
 @NullMarked
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import org.jspecify.annotations.NullMarked;

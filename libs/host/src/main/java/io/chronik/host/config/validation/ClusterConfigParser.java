@@ -1,11 +1,11 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.DynamicQuorum;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.DynamicQuorum;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.Listeners;
+import io.chronik.host.config.NodeSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

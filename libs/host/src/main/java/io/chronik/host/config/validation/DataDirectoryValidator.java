@@ -1,4 +1,4 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
 import io.chronik.metadata.config.ValueSuggestion;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.EffectiveConfig;
@@ -7,7 +8,6 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.UpdateMode;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.configs.TrashSettings;
-import io.chronik.server.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

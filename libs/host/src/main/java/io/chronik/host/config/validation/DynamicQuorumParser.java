@@ -1,10 +1,10 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
+import io.chronik.host.config.DynamicQuorum;
+import io.chronik.host.config.DynamicQuorum.Role;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listeners;
 import io.chronik.metadata.config.ListValue;
-import io.chronik.server.config.DynamicQuorum;
-import io.chronik.server.config.DynamicQuorum.Role;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listeners;
 import java.util.List;
 
 /// Finds this node in a list of bootstrap servers, and decides its part in bootstrapping a cluster from that list.

@@ -1,12 +1,12 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.HttpConfig;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.Listeners;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.SaslConfigParser;
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.HttpConfig;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.Listeners;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.sasl.SaslConfigParser;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;

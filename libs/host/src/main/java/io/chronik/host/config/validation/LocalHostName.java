@@ -1,4 +1,4 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,6 +1,6 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.NodeSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

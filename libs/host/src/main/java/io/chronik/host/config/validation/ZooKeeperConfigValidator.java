@@ -1,8 +1,8 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
-import io.chronik.server.config.ClusterConfig;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
+import io.chronik.host.config.ClusterConfig;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
 import java.nio.file.Files;
 import java.util.List;
 

@@ -4,6 +4,6 @@
 /// Start reading at [ListenerConfigParser] and [ClusterConfigParser], which run at startup.
 /// [DynamicConfigValidator] checks changes at run time.
 @NullMarked
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
 import org.jspecify.annotations.NullMarked;

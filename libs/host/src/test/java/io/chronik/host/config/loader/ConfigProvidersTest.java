@@ -1,15 +1,15 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.validation.DynamicConfigValidator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Placeholder;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.DynamicConfigValidator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

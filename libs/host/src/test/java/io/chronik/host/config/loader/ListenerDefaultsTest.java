@@ -1,14 +1,14 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.validation.LocalHostName;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.Listener;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.LocalHostName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
-package io.chronik.server.config.loader;
+package io.chronik.host.config.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.sasl.JaasEntry;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.JaasEntry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,14 +1,14 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

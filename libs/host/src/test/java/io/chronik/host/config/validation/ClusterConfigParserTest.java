@@ -1,14 +1,14 @@
-package io.chronik.server.config.validation;
+package io.chronik.host.config.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.chronik.host.config.ConfigProblem;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.ConfigProblem;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

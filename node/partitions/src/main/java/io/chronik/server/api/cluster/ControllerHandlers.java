@@ -1,7 +1,7 @@
 package io.chronik.server.api.cluster;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.AsyncResponses;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.AsyncResponses;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;

@@ -1,11 +1,11 @@
 package io.chronik.server.api.cluster;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.NodeImage;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;

@@ -1,14 +1,14 @@
 package io.chronik.server.api.cluster;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

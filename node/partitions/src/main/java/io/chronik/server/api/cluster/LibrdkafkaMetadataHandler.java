@@ -1,14 +1,14 @@
 package io.chronik.server.api.cluster;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.SlowRequestOffloader;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

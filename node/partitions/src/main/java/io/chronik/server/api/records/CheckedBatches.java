@@ -1,9 +1,10 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.records.BatchCheck;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
-import io.chronik.server.logging.RateLimitedLogger;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

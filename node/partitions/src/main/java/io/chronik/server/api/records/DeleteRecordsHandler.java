@@ -1,17 +1,17 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.records.HoldSource;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.AsyncResponses;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.AsyncResponses;
-import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.holds.HoldSource;
 import io.chronik.server.holds.Holds;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.RemoteStorage;
 import io.chronik.server.partitions.TopicSettingsSource;

@@ -1,9 +1,9 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.producer.ActiveProducer;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;

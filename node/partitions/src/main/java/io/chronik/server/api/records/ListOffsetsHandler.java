@@ -1,17 +1,17 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.LogView.TimestampAndOffset;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

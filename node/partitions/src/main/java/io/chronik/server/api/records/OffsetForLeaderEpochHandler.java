@@ -1,13 +1,13 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.net.ClientRequest;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;

@@ -1,9 +1,9 @@
 package io.chronik.server.api.records;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
-import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;

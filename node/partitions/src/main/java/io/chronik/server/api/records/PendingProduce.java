@@ -1,7 +1,7 @@
 package io.chronik.server.api.records;
 
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Acks;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

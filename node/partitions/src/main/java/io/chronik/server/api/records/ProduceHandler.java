@@ -1,13 +1,14 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.records.BatchCheck;
+import io.chronik.api.request.ApiHandler;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
+import io.chronik.net.ClientRequest;
 import io.chronik.replication.Acks;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.AppendReply;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.ErrorMapping;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.errors.RetriableException;

@@ -1,8 +1,8 @@
 package io.chronik.server.api.records;
 
+import io.chronik.host.config.DynamicLong;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.config.DynamicLong;
-import io.chronik.server.config.NodeConfig;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 

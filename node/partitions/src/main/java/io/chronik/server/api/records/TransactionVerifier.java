@@ -1,9 +1,9 @@
 package io.chronik.server.api.records;
 
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Wakeups;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.ErrorMapping;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

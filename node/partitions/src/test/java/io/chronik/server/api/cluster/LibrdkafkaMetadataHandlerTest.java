@@ -2,20 +2,20 @@ package io.chronik.server.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.net.RecordedConnection;
+import io.chronik.net.RecordedRequest;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.controller.InMemoryMetadata;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.net.RecordedConnection;
-import io.chronik.server.net.RecordedRequest;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -3,9 +3,9 @@ package io.chronik.server.api.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.net.RecordedRequest;
+import io.chronik.net.RecordedRequest;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;

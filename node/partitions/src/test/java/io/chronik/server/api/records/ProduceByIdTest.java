@@ -2,8 +2,9 @@ package io.chronik.server.api.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.records.BatchCheck;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.net.RecordedRequest;
+import io.chronik.net.RecordedRequest;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.ProduceRequestData;

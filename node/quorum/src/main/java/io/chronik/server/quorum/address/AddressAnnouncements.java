@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.address;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import java.util.Optional;
 import org.apache.kafka.common.message.UpdateRaftVoterRequestData;

@@ -1,11 +1,11 @@
 package io.chronik.server.quorum.address;
 
 import io.chronik.base.Lane;
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.address;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.HostPort;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.address;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.address.AddressBook.Configured;
 import java.util.LinkedHashSet;
 import java.util.List;

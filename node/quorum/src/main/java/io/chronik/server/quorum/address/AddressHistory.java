@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.address;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

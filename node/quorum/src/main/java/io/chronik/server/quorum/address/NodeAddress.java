@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.address;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.HostPort;
 import java.util.Optional;
 
 /// The address of a node's internal listener; as text `ID@HOST:PORT`.

@@ -1,8 +1,8 @@
 package io.chronik.server.quorum.address;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.NodeIdentity;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.ApiVersionsRequestData;

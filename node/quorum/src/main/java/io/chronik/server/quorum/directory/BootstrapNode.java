@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.directory;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import org.apache.kafka.common.Uuid;
 
 /// A node with an empty data directory that takes part in bootstrapping a cluster. It will keep `directoryId` when

@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.directory;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

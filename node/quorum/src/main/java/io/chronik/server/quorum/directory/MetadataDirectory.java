@@ -1,9 +1,9 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.files.DamagedFiles;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.files.DamagedFiles;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.RaftSettings;

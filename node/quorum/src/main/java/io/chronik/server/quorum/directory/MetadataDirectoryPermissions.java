@@ -2,7 +2,7 @@ package io.chronik.server.quorum.directory;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.server.quorum.ImageListener;
+import io.chronik.metadata.source.ImageListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.chronik.server.quorum.directory;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.address.AddressHistory;

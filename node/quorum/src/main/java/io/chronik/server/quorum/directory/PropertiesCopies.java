@@ -1,8 +1,8 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.host.files.DamagedFiles;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.files.DamagedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

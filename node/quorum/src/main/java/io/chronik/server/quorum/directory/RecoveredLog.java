@@ -1,8 +1,8 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.Command;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.NodeAddress;

@@ -1,5 +1,6 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.log.LogThreads;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
@@ -7,7 +8,6 @@ import io.chronik.log.disk.OverlayDisk;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.ImageSnapshot;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.raft.ChronikRaftLog;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.chronik.server.quorum.host;
 
 import io.chronik.base.Lane;
+import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.Command;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;

@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.host;
 
-import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.host.liveness.LoadAwareClock;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;

@@ -1,8 +1,8 @@
 package io.chronik.server.quorum.repair;
 
 import io.chronik.base.Lane;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.files.DamagedFiles;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.files.DamagedFiles;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;

@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.transport;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import java.util.List;
 import java.util.stream.Collectors;
 

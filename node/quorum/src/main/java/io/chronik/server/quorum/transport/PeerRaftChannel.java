@@ -1,11 +1,11 @@
 package io.chronik.server.quorum.transport;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.PeerResponse;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.peer.PeerNetwork.Purpose;
+import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerConnection;
+import io.chronik.net.peer.PeerConnection.PeerResponse;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork;
+import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;
 import java.util.Set;

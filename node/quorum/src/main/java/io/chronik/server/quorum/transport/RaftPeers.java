@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.transport;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;

@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.transport;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.address.AddressAnnouncements;
 import io.chronik.server.quorum.address.AddressBook;

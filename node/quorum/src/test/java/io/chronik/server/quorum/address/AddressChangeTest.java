@@ -2,8 +2,8 @@ package io.chronik.server.quorum.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.config.HostPort;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.address.AddressBook.Configured;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -3,8 +3,8 @@ package io.chronik.server.quorum.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.files.FileHarm;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.files.FileHarm;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressHistory;

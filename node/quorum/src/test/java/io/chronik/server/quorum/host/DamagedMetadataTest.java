@@ -3,9 +3,9 @@ package io.chronik.server.quorum.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.host.files.FileHarm;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.files.FileHarm;
-import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.TestLane;
 import io.chronik.server.quorum.host.RaftCluster.Member;

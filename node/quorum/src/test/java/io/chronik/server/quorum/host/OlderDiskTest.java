@@ -3,7 +3,7 @@ package io.chronik.server.quorum.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.directory.MetadataDirectory;

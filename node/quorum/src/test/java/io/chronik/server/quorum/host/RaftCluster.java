@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.codec.ImageDigest;
-import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;

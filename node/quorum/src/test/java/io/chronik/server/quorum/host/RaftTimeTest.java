@@ -2,8 +2,8 @@ package io.chronik.server.quorum.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.liveness.LoadMonitor;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.host.liveness.LoadMonitor;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;

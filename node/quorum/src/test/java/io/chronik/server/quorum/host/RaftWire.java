@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.host;
 
-import io.chronik.server.config.HostPort;
+import io.chronik.host.config.HostPort;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.transport.RaftRecords;
 import io.chronik.server.quorum.transport.RaftTransport;

@@ -2,11 +2,11 @@ package io.chronik.server.quorum.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.config.HostPort;
-import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.peer.ScriptedPeers;
+import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.net.peer.PeerConnection.Reason;
+import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.ScriptedPeers;
 import io.chronik.server.quorum.ScriptedLog;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.AsyncResponses;
+import io.chronik.host.config.validation.DynamicConfigValidator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.configs.ConfigMessages;
 import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.AsyncResponses;
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.config.validation.DynamicConfigValidator;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

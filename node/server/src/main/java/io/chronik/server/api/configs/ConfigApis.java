@@ -1,11 +1,11 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.validation.DynamicConfigValidator;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.configs.ConfigMessages;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.DynamicConfigValidator;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;

@@ -1,9 +1,9 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.host.logging.LoggerLevels;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.EffectiveSetting;
-import io.chronik.server.logging.LoggerLevels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

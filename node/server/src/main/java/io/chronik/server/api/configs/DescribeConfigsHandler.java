@@ -1,11 +1,11 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.config.NodeConfig;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

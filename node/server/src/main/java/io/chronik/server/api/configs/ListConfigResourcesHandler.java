@@ -1,9 +1,9 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.api.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.net.ClientRequest;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.host.logging.LoggerLevels;
 import io.chronik.metadata.config.ConfigChange;
-import io.chronik.server.logging.LoggerLevels;
 import java.util.List;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.LogLevelConfig;

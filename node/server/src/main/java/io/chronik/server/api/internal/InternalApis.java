@@ -1,8 +1,8 @@
 package io.chronik.server.api.internal;
 
+import io.chronik.net.ClientRequest;
+import io.chronik.net.RequestHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.RequestHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The dispatch table of the internal listener, which is replaced during startup. The listener is bound before the

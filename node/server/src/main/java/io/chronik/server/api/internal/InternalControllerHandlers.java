@@ -1,11 +1,11 @@
 package io.chronik.server.api.internal;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.AsyncResponses;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.AsyncResponses;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
-import io.chronik.server.net.ClientRequest;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package io.chronik.server.api.internal;
 
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.net.ClientRequest;
+import io.chronik.api.request.ApiHandler;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.EnumSet;
 import java.util.Set;

@@ -3,14 +3,14 @@ package io.chronik.server.authorization.core;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.ChangeReader;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
-import io.chronik.server.authorization.ResourcePermission;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,5 +1,6 @@
 package io.chronik.server.authorization.core;
 
+import io.chronik.api.authorization.AdminChange;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigChange;
@@ -7,10 +8,9 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
-import io.chronik.server.authorization.AdminChange;
+import io.chronik.net.ClientRequest;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,12 @@ package io.chronik.server.authorization.core;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.metadata.controller.configs.ShareGroupCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
-import io.chronik.server.authorization.ResourcePermission;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;

@@ -1,7 +1,7 @@
 package io.chronik.server.authorization.core;
 
+import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;

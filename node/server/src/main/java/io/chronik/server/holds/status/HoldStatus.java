@@ -1,11 +1,11 @@
 package io.chronik.server.holds.status;
 
+import io.chronik.api.extension.Extensions;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Tags;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.holds.HoldReport;
-import io.chronik.server.metrics.MetricFamilies;
 import java.util.EnumMap;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
-package io.chronik.server.config.sasl;
+package io.chronik.host.config.sasl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.config.sasl.JaasEntry.Malformed;
+import io.chronik.host.config.sasl.JaasEntry.Malformed;
 import io.chronik.server.security.Corruption;
 import java.util.HashMap;
 import java.util.Map;

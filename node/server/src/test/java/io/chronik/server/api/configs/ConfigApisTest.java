@@ -2,15 +2,15 @@ package io.chronik.server.api.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.loader.NodeConfigLoader;
+import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.api.ApiHandler;
-import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.loader.NodeConfigLoader;
-import io.chronik.server.config.loader.StartFlags;
+import io.chronik.net.RecordedRequest;
 import io.chronik.server.controller.InMemoryMetadata;
-import io.chronik.server.net.RecordedRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

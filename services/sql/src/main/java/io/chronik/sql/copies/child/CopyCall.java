@@ -2,8 +2,8 @@ package io.chronik.sql.copies.child;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
-import io.chronik.server.child.ChildProtocol;
-import io.chronik.server.child.ClusterAccess;
+import io.chronik.api.child.ChildProtocol;
+import io.chronik.api.child.ClusterAccess;
 
 /// A request to the child: write the records of `range` to the file `path`.
 ///

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
-import io.chronik.server.child.ClusterAccess;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.impersonation.Impersonation;
-import io.chronik.server.memory.ChildMemory.Reservation;
-import io.chronik.server.memory.ProcessBudget.Child;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.client.Impersonation;
+import io.chronik.api.memory.ChildMemory.Reservation;
+import io.chronik.api.memory.ProcessBudget.Child;
 import io.chronik.sql.copies.child.CopyCall;
 import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.process.EngineProcess;
@@ -35,7 +35,7 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     /// A new child keeps its memory this long, so that queries that wait for it do not cause a start for every file.
     private static final long MIN_TURN_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final EngineProcesses processes;
     private final long bytesPerSecond;
     private @Nullable EngineProcess<CopyCall, WrittenFile> child;
@@ -43,7 +43,7 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     private long lastUsedNs;
     private @Nullable String lastDeath;
 
-    ChildWriter(ClusterContext cluster, EngineProcesses processes) {
+    ChildWriter(ServiceCluster cluster, EngineProcesses processes) {
         this.cluster = cluster;
         this.processes = processes;
         bytesPerSecond = cluster.node().config().settings().longNumber("chronik.sql.parquet.max.bytes.per.second");

@@ -1,20 +1,20 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.config.TopicSettings;
-import io.chronik.server.extension.PeerCall;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerNetwork;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ final class ClusterLeadership implements Leadership {
             PeerNetwork.Purpose.PARQUET_COPIES,
             2_000);
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final BooleanSupplier isServing;
 
     record DescribeLogs(Uuid topicId, List<Integer> partitions) {}
@@ -43,12 +43,12 @@ final class ClusterLeadership implements Leadership {
     record LeaderLogs(List<LeaderLog> logs) {}
 
     /// @param isServing false while this node is fenced or cut off from the controller
-    ClusterLeadership(ClusterContext cluster, BooleanSupplier isServing) {
+    ClusterLeadership(ServiceCluster cluster, BooleanSupplier isServing) {
         this.cluster = cluster;
         this.isServing = isServing;
     }
 
-    static void respond(ClusterContext cluster, ClientRequest request) {
+    static void respond(ServiceCluster cluster, ClientRequest request) {
         CALL.respond(request, wanted -> new LeaderLogs(local(cluster, wanted)));
     }
 
@@ -88,7 +88,7 @@ final class ClusterLeadership implements Leadership {
                 .exceptionally(_ -> List.of());
     }
 
-    private static List<LeaderLog> local(ClusterContext cluster, DescribeLogs request) {
+    private static List<LeaderLog> local(ServiceCluster cluster, DescribeLogs request) {
         ClusterImage image = cluster.metadata().image();
         Optional<String> name = image.topic(request.topicId()).map(TopicImage::name);
         if (name.isEmpty()) return List.of();

@@ -1,12 +1,12 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.extension.Extension;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.authorization.AdminChange;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.extension.ExtensionService;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.extension.ExtensionService;
-import io.chronik.server.feature.ClusterContext;
 import io.chronik.sql.copies.query.CopiesRequest;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// Tells the child of a query which files it may read. That needs READ on the topic, like a fetch.
-record CopiesService(ClusterContext cluster, Supplier<Optional<NodeCopies>> copies)
+record CopiesService(ServiceCluster cluster, Supplier<Optional<NodeCopies>> copies)
         implements ExtensionService<CopiesRequest, CopiesRequest.Found> {
     @Override
     public Extension<CopiesRequest, CopiesRequest.Found> extension() {

@@ -1,13 +1,13 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.server.authorization.Caller;
-import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
-import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AccessLevel;
-import io.chronik.server.http.Route;
-import io.chronik.server.http.protocol.HttpError;
-import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.api.ServingNode;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
+import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.HttpError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,13 +22,13 @@ final class CopyReports {
 
     private CopyReports() {}
 
-    static List<Route> routes(Supplier<Optional<ServingContext>> serving, Supplier<NodeCopies> copies) {
+    static List<Route> routes(Supplier<Optional<ServingNode>> serving, Supplier<NodeCopies> copies) {
         return List.of(Route.get(
                         "/v1/sql/copies",
                         AccessLevel.READ,
                         "Shows whether this node's Parquet copies have caught up with their topics.")
                 .json(ParquetCopiesStatus.class, call -> {
-                    ServingContext node =
+                    ServingNode node =
                             serving.get().orElseThrow(() -> new HttpError(503, "this node is still starting"));
                     ClientPermissions permissions = node.cluster()
                             .security()

@@ -1,12 +1,12 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServingNode;
+import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.objectstore.ClaimedStore;
-import io.chronik.server.config.NodeSettings;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.ServingContext;
 import io.chronik.sql.copies.bucket.BucketLayout;
 import io.chronik.sql.copies.bucket.TopicObjects;
 import io.chronik.sql.copies.disk.TopicFiles;
@@ -41,7 +41,7 @@ final class NodeCopies implements AutoCloseable {
     private static final int STUCK = 30;
     private static final long MAX_PAUSE_MS = 1_000;
 
-    private final ClusterContext cluster;
+    private final ServiceCluster cluster;
     private final EngineProcesses processes;
     private final Path sqlDirectory;
     private final ChildWriter writer;
@@ -55,7 +55,7 @@ final class NodeCopies implements AutoCloseable {
     private boolean hasNews;
     private boolean isClosed;
 
-    NodeCopies(ServingContext serving, EngineProcesses processes) {
+    NodeCopies(ServingNode serving, EngineProcesses processes) {
         cluster = serving.cluster();
         this.processes = processes;
         sqlDirectory = processes.directory();
@@ -66,9 +66,7 @@ final class NodeCopies implements AutoCloseable {
         context = new CopyContext(
                 new ClusterLeadership(cluster, () -> serving.obstacle().get().isEmpty()),
                 writer,
-                hasStore && cluster.replicas().remoteStorage() instanceof ClaimedStore store
-                        ? Optional.of(store)
-                        : Optional.empty(),
+                hasStore ? cluster.replicas().remoteStorageAs(ClaimedStore.class) : Optional.empty(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.longNumber("chronik.sql.parquet.settle.ms"),
                 MAX_FILE_BYTES,

@@ -2,16 +2,16 @@ package io.chronik.sql.copies.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServiceNode;
+import io.chronik.api.ServingNode;
+import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.http.Route;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.extension.Extensions;
-import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.feature.NodeContext;
-import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.Route;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class ParquetCopies {
     static final String ENABLE = "chronik.sql.parquet.enable";
     private final Lazy<NodeCopies> copies;
-    private volatile @Nullable ServingContext serving;
+    private volatile @Nullable ServingNode serving;
 
     public ParquetCopies(Supplier<EngineProcesses> processes) {
         copies = new Lazy<>(() -> new NodeCopies(requireNonNull(serving), processes.get()));
     }
 
-    public void configure(NodeContext node) {
+    public void configure(ServiceNode node) {
         node.metrics().register(families -> CopyReports.collect(families, copies.ifBuilt()));
         node.health()
                 .add(() -> copies.ifBuilt().isEmpty() ? List.of() : copies.get().findings());
@@ -39,7 +39,7 @@ public final class ParquetCopies {
         return CopyReports.routes(() -> Optional.ofNullable(serving), copies);
     }
 
-    public void install(ClusterContext cluster) {
+    public void install(ServiceCluster cluster) {
         Extensions.serve(cluster, Tags.PARQUET_COPIES, () -> new CopiesService(cluster, copies::ifBuilt));
         Extensions.servePeers(
                 cluster.apis().stateless(),
@@ -47,7 +47,7 @@ public final class ParquetCopies {
                 request -> ClusterLeadership.respond(cluster, request));
     }
 
-    public void start(ServingContext context) {
+    public void start(ServingNode context) {
         serving = context;
         context.node().lifecycle().onStop(copies);
         context.node().guard().onDisabled(copies::close);

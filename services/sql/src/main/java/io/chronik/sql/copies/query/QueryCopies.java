@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
-import io.chronik.server.child.ClusterAccess;
+import io.chronik.api.child.ClusterAccess;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.TopicFiles;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.chronik.admin.sql.SqlColumn;
+import io.chronik.sql.message.SqlColumn;
 import io.chronik.sql.postgres.types.PgType;
 import java.util.ArrayList;
 import java.util.HashSet;

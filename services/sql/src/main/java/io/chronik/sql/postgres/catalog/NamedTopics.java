@@ -2,7 +2,7 @@ package io.chronik.sql.postgres.catalog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.syntax.SqlText;
 import io.chronik.sql.postgres.syntax.Token;
 import java.util.ArrayList;

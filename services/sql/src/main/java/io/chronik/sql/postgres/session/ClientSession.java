@@ -1,7 +1,7 @@
 package io.chronik.sql.postgres.session;
 
-import io.chronik.admin.sql.SqlQuery.Argument;
-import io.chronik.server.authorization.Caller;
+import io.chronik.api.authorization.Caller;
+import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.catalog.SessionFacts;
 import io.chronik.sql.postgres.syntax.SqlText;
 import io.chronik.sql.postgres.types.Arguments;

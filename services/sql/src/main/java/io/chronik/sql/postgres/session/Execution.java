@@ -1,7 +1,7 @@
 package io.chronik.sql.postgres.session;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlQuery.Output;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlQuery.Output;
 import io.chronik.sql.postgres.catalog.SessionFacts;
 import io.chronik.sql.postgres.syntax.PgCommand;
 import io.chronik.sql.postgres.types.Cells;

@@ -1,6 +1,6 @@
 package io.chronik.sql.postgres.session;
 
-import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.syntax.CommandParser;
 import io.chronik.sql.postgres.syntax.PgCommand;
 import io.chronik.sql.postgres.syntax.SqlText;

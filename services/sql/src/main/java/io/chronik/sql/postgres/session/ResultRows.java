@@ -1,9 +1,9 @@
 package io.chronik.sql.postgres.session;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlError;
-import io.chronik.admin.sql.SqlPage;
-import io.chronik.admin.sql.SqlStats;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlError;
+import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
 import io.chronik.sql.protocol.RunningQuery;

@@ -1,10 +1,10 @@
 package io.chronik.sql.postgres.session;
 
-import io.chronik.admin.sql.SqlColumn;
-import io.chronik.admin.sql.SqlQuery;
-import io.chronik.admin.sql.SqlQuery.Argument;
-import io.chronik.admin.sql.SqlQuery.Output;
-import io.chronik.server.authorization.Caller;
+import io.chronik.api.authorization.Caller;
+import io.chronik.sql.message.SqlColumn;
+import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlQuery.Argument;
+import io.chronik.sql.message.SqlQuery.Output;
 import io.chronik.sql.postgres.catalog.Catalog;
 import io.chronik.sql.postgres.catalog.EmptyResults;
 import io.chronik.sql.postgres.catalog.SessionFacts;

@@ -2,7 +2,7 @@ package io.chronik.sql.postgres.types;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.sql.SqlQuery.Argument;
+import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.wire.Body;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Converts the engine's text of a value, as in [io.chronik.admin.sql.Rows], to PostgreSQL's text or binary format.
+/// Converts the engine's text of a value, as in [io.chronik.sql.message.Rows], to PostgreSQL's text or binary format.
 public final class Cells {
     private Cells() {}
 
