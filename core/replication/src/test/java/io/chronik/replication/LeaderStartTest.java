@@ -3,6 +3,7 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.TestSettings;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
@@ -40,6 +41,20 @@ class LeaderStartTest extends OneReplica {
     @CsvSource({"799, -1, 2", "800, -1, 0", "-1, 2, 2", "-1, 3, 0", "-1, 9, 0", "799, 3, 2", "-1, -1, 0"})
     void theOwnRetentionIsAppliedToBatchesAndNotToSegments(long retentionMs, int batches, long expected) {
         follow(retentionMs, Math.max(-1, batches * BATCH_BYTES));
+
+        hear(new LogStart(2, 0));
+
+        assertThat(partition.view().localStart()).isEqualTo(LogStart.confirmed(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "3, 0"})
+    void aCompactedTopicChecksTheSizeOfWhatItHasNotCompacted(int batches, long expected) {
+        follow(-1, -1);
+        partition.configure(
+                TestSettings.compacted(1 << 20)
+                        .withRetention(new RetentionSettings(true, -1, (long) batches * BATCH_BYTES)),
+                1);
 
         hear(new LogStart(2, 0));
 
