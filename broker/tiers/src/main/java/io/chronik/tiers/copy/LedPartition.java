@@ -1,6 +1,6 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.base.Backoff;
+import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -21,14 +21,27 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The copying of one partition in one leader epoch. Owned by the copier's lane, except for [#status()].
+/// The copying of one partition in one leader epoch. Owned by the copier's lane, except for [CopyHealth#status()].
 ///
 /// At most one plan, one transfer and one commit are under way. A commit that needs no objects does not wait for the
-/// transfer, whose result is then fitted onto the newer remote log.
+/// transfer, whose result is then fitted onto the newer remote log. So each of the three has its own state, the plan's
+/// being in [PlanSchedule]. After [#end()], what is under way still reports back, but nothing new begins.
+///
+/// ```
+///   Transfer:  Idle ──a plan──▶ Queued ──its turn──▶ Running ──new objects──▶ Stored
+///               ▲                 │                   │   └──fails──▶ Paused    │
+///               ├─a commit, a plan┘                   │                         │
+///               ├──────────────────────nothing new────┘                         │
+///               └──the replica has them, they no longer fit, or were rejected───┘
+///
+///   Commit:    Ready ──▶ Sent ──committed──▶ Ready
+///                         └──rejected or failed──▶ Paused ──DeleteRecords──▶ Ready
+/// ```
+///
+/// `Paused` acts like `Idle` or `Ready` once its time has passed.
 final class LedPartition {
     static final String TOO_SLOW = "An upload took longer than chronik.storage.cleanup.interval.ms allows.";
 
@@ -39,51 +52,50 @@ final class LedPartition {
     private final Partition partition;
     private final int leaderEpoch;
     private final RetentionGate retention;
-    private final Backlog backlog = new Backlog();
+    private final CopyUpkeep upkeep;
+    private final CopyHealth health;
+    private final PlanSchedule plans = new PlanSchedule();
     private final CutMarks marks = new CutMarks();
     private final List<Deletion> deletions = new ArrayList<>(0);
 
-    private final CopyUpkeep upkeep;
-
-    private boolean isReplicated;
-    private boolean replacesCopy;
+    private Transfer transfer = new Transfer.Idle();
+    private Commit commit = new Commit.Ready();
     private boolean isEnded;
-    private boolean isPlanning;
-    private boolean isCommitting;
-    private boolean isTransferring;
-    private @Nullable Transfer queued;
-    private @Nullable Upload upload;
-    private @Nullable Uploaded uploaded;
 
     /// The controller has this version, so a replica with a lower one is out of date.
     private long knownVersion;
 
-    // A plan holds until `planAtMs`, or until one of the next three changes. Times are monotonic.
-    private long planAtMs = Long.MIN_VALUE;
-    private long plannedStableEnd;
-    private long plannedLocalStart;
-    private boolean plannedTiered;
-    private long plannedVersion;
-    private long retentionAtMs = Long.MIN_VALUE;
-    private long transferAtMs = Long.MIN_VALUE;
-    private long commitAtMs = Long.MIN_VALUE;
-    private long backoffMs;
-
     /// The records below it are urgent: they have waited for earlier leaders, or a deleter waits for them.
     private long inheritedEnd = -1;
 
+    // What the next plan is told; see Situation.
     private long emptyEnd = -1;
+    private boolean isReplicated;
     private boolean wholeCopyFailed;
-    private long pendingBytes;
-    private long dueSinceMs = -1;
-    private @Nullable String failure;
-    private volatile @Nullable CopyStatus status;
-    private volatile long completeMs = -1;
 
     private record Deletion(long offset, CompletableFuture<Long> done) {}
 
-    /// A [Step.Copy] or [Step.Load] that waits for its turn.
-    private record Transfer(Situation planned, Step step) {}
+    private sealed interface Transfer {
+        record Idle() implements Transfer {}
+
+        record Paused(long untilMs) implements Transfer {}
+
+        record Queued(Situation planned, Step step) implements Transfer {}
+
+        record Running(Runnable cancel) implements Transfer {}
+
+        /// The objects are kept until the replica has them or they no longer fit, so a lost response wastes none.
+        record Stored(Uploaded objects, boolean replacesCopy) implements Transfer {}
+    }
+
+    private sealed interface Commit {
+        record Ready() implements Commit {}
+
+        /// A plan or a transfer can end during a pause, and commit. A success then returns to that pause.
+        record Sent(Commit before) implements Commit {}
+
+        record Paused(long untilMs) implements Commit {}
+    }
 
     LedPartition(Copier copier, Copier.Ports ports, Partition partition, int leaderEpoch) {
         this.copier = copier;
@@ -92,6 +104,7 @@ final class LedPartition {
         this.leaderEpoch = leaderEpoch;
         this.retention = new RetentionGate(ports.holds(), partition, ports.lane(), this::invalidatePlan);
         this.upkeep = copier.newUpkeep(partition);
+        this.health = new CopyHealth(ports, partition, leaderEpoch);
     }
 
     CopyUpkeep upkeep() {
@@ -104,18 +117,16 @@ final class LedPartition {
 
     /// Whether a commit or a request depends on this object.
     boolean isBusy() {
-        return isCommitting || !deletions.isEmpty() || partition.isTieringInDoubt();
+        return commit instanceof Commit.Sent || !deletions.isEmpty() || partition.isTieringInDoubt();
     }
 
-    /// Empty until the first plan. Any thread.
-    Optional<CopyStatus> status() {
-        long complete = completeMs; // Read first, so that the end offset is no older.
-        return Optional.ofNullable(status).map(published -> published.withCompleteMs(complete));
+    CopyHealth health() {
+        return health;
     }
 
     void deleteRecords(long offset, CompletableFuture<Long> done) {
         deletions.add(new Deletion(offset, done));
-        commitAtMs = Long.MIN_VALUE;
+        commit = commit instanceof Commit.Sent ? new Commit.Sent(new Commit.Ready()) : new Commit.Ready();
         advance();
     }
 
@@ -125,7 +136,7 @@ final class LedPartition {
         PartitionView view = partition.view();
         if (!leads(view) || !view.servesLatest()) return Optional.empty();
         CutMark mark = marks.add(cutId, partition.id(), view, wallMs);
-        if (marks.isPending()) planAtMs = Long.MIN_VALUE;
+        if (marks.isPending()) plans.invalidate();
         return Optional.of(mark);
     }
 
@@ -134,28 +145,28 @@ final class LedPartition {
     }
 
     Stream<CutMark> marks(Collection<Long> cutIds) {
-        if (marks.retain(cutIds)) planAtMs = Long.MIN_VALUE;
+        if (marks.retain(cutIds)) plans.invalidate();
         if (marks.isPending()) advance();
         return marks.all();
     }
 
     /// Something has changed that the replica does not show, such as a setting.
     void invalidatePlan() {
-        planAtMs = Long.MIN_VALUE;
-        retentionAtMs = Long.MIN_VALUE;
+        plans.invalidate();
+        plans.recheckRetention();
     }
 
     /// A deleter waits for the upload of the records below `endOffset`.
     void hurry(long endOffset) {
         if (inheritedEnd < 0 || endOffset <= inheritedEnd) return;
         inheritedEnd = endOffset;
-        planAtMs = Long.MIN_VALUE;
+        plans.invalidate();
     }
 
     void end() {
         isEnded = true;
-        queued = null;
-        if (upload != null) upload.cancel();
+        dequeue();
+        if (transfer instanceof Transfer.Running(Runnable cancel)) cancel.run();
         failDeletions(Errors.NOT_LEADER_OR_FOLLOWER.exception());
     }
 
@@ -165,34 +176,33 @@ final class LedPartition {
         PartitionView view = partition.view();
         if (!leads(view)) end();
         RemoteLog log = RemoteParts.logOf(view);
-        if (isEnded || isCommitting || log.version() < knownVersion || log.mode() == RemoteLog.Mode.LOADING) return;
+        if (isEnded || commit instanceof Commit.Sent) return;
+        if (log.version() < knownVersion || log.mode() == RemoteLog.Mode.LOADING) return;
         long nowMs = ports.lane().nowMs();
         if (view.servesLatest()) observe(view, log, nowMs, wallMs);
         upkeep.onSeen(log);
         if (log.mode() == RemoteLog.Mode.RESTORED
                 && log.startOffset() == view.log().startOffset()) checkReplicas(log);
         else isReplicated = false;
-        if (nowMs < commitAtMs || commitDeletions(view, log) || commitUploaded(log)) return;
+        if (commit instanceof Commit.Paused(long untilMs) && nowMs < untilMs) return;
+        if (commitDeletions(view, log) || commitUploaded(log)) return;
         // A new version makes the controller reject the commit that is in doubt.
         if (partition.isTieringInDoubt()) commit(log, log);
-        else if (view.servesLatest() && !isPlanning && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
+        else if (view.servesLatest() && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
     }
 
     private void observe(PartitionView view, RemoteLog log, long nowMs, long wallMs) {
         if (inheritedEnd < 0) inheritedEnd = view.lastStableOffset();
         long copiedEnd = Math.max(RemoteLogs.copiedEnd(log, view.log()), emptyEnd);
-        backlog.onSeen(view.lastStableOffset(), view.highWatermark(), copiedEnd, nowMs, wallMs);
-        if (marks.isPending() && marks.onSeen(view.log(), log, copiedEnd, manifest(log))) planAtMs = Long.MIN_VALUE;
-        CopyStatus published = status;
-        if (published != null && published.endOffset() != log.endOffset()) publish(log);
-        completeMs = backlog.completeMs();
+        if (marks.isPending() && marks.onSeen(view.log(), log, copiedEnd, manifest(log))) plans.invalidate();
+        health.onSeen(view, log, copiedEnd, nowMs, wallMs);
     }
 
     private void checkReplicas(RemoteLog log) {
         partition.lane().execute(() -> {
             boolean hasAll = partition.isOnAllReplicasFrom(log.startOffset());
             ports.lane().execute(() -> {
-                if (hasAll != isReplicated) planAtMs = Long.MIN_VALUE;
+                if (hasAll != isReplicated) plans.invalidate();
                 isReplicated = hasAll;
             });
         });
@@ -221,30 +231,25 @@ final class LedPartition {
         failed.forEach(deletion -> deletion.done.completeExceptionally(cause));
     }
 
-    /// The upload is kept until the replica has it or it no longer fits, so a lost response does not waste it.
     private boolean commitUploaded(RemoteLog log) {
-        Uploaded objects = uploaded;
-        if (objects == null) return false;
-        if (log.manifest().equals(objects.next().manifest())) onUploadCommitted(objects);
+        if (!(transfer instanceof Transfer.Stored(Uploaded objects, boolean replacesCopy))) return false;
+        if (log.manifest().equals(objects.next().manifest())) onUploadCommitted(objects, replacesCopy);
         else {
             Optional<RemoteLog> next = objects.onto(log);
             if (next.isPresent()) {
-                ports.manifests()
-                        .put(
-                                partition.id().topicId(),
-                                partition.id().partition(),
-                                objects.next().manifest().orElseThrow(),
-                                objects.manifest());
+                TopicIdPartition id = partition.id();
+                ObjectAddress address = objects.next().manifest().orElseThrow();
+                ports.manifests().put(id.topicId(), id.partition(), address, objects.manifest());
                 commit(log, next.get());
                 return true;
             }
         }
-        uploaded = null;
-        planAtMs = Long.MIN_VALUE;
+        transfer = new Transfer.Idle();
+        plans.invalidate();
         return false;
     }
 
-    private void onUploadCommitted(Uploaded objects) {
+    private void onUploadCommitted(Uploaded objects, boolean replacesCopy) {
         RemoteLog base = objects.base();
         RemoteSegment first = objects.manifest().segmentsFrom(base.endOffset()).stream()
                 .findFirst()
@@ -258,8 +263,7 @@ final class LedPartition {
         }
         if (replacesCopy) upkeep.onReplaced();
         wholeCopyFailed = false;
-        dueSinceMs = -1;
-        onSuccess();
+        health.onUploadDone();
     }
 
     private void commit(RemoteLog current, RemoteLog next) {
@@ -269,30 +273,30 @@ final class LedPartition {
             invalidatePlan();
             return;
         }
-        isCommitting = true;
-        queued = null;
+        commit = new Commit.Sent(commit);
+        dequeue();
         TopicIdPartition id = partition.id();
         var change = new CopyCommit.Change(
                 id.topicId(), id.partition(), copier.nodeId(), leaderEpoch, RemoteLogs.succeeding(current, next));
         copier.commits().add(change, this::onCommitResult, cause -> {
-            isCommitting = false;
-            planAtMs = Long.MIN_VALUE;
-            commitAtMs = onFailure("The controller did not commit the copy: " + describe(cause));
+            plans.invalidate();
+            commit = new Commit.Paused(onFailure("The controller did not commit the copy: " + describe(cause)));
         });
     }
 
     private void onCommitResult(CopyCommit.Result result) {
-        isCommitting = false;
+        if (commit instanceof Commit.Sent(Commit before)) commit = before;
         knownVersion = result.version();
         emptyEnd = -1;
-        planAtMs = Long.MIN_VALUE;
+        plans.invalidate();
         switch (result.outcome()) {
             case COMMITTED -> {
-                if (dueSinceMs < 0) onSuccess();
+                if (!health.isUploadDue()) health.onSuccess();
             }
             // The replica is about to learn of the change.
             case CONFLICT, NOT_LEADER ->
-                commitAtMs = ports.lane().nowMs() + copier.settings().tickMs();
+                commit = new Commit.Paused(
+                        ports.lane().nowMs() + copier.settings().tickMs());
             case OLD_GENERATION -> onRejected(TOO_SLOW);
             case INVALID -> onRejected("The controller rejected the copy as invalid.");
         }
@@ -301,43 +305,35 @@ final class LedPartition {
     }
 
     private void onRejected(String why) {
-        uploaded = null;
+        if (transfer instanceof Transfer.Stored) transfer = new Transfer.Idle();
         wholeCopyFailed = true;
-        commitAtMs = onFailure(why);
+        commit = new Commit.Paused(onFailure(why));
     }
 
     private boolean needsPlan(PartitionView view, RemoteLog log, long nowMs) {
-        return nowMs >= planAtMs
-                || (queued == null && nowMs >= transferAtMs && isUpkeepDue(false, nowMs))
-                || view.lastStableOffset() != plannedStableEnd
-                || view.log().startOffset() != plannedLocalStart
-                || view.tiered() != plannedTiered
-                || log.version() != plannedVersion;
+        if (plans.isRunning()) return false;
+        boolean mayTransfer = transfer instanceof Transfer.Idle
+                || (transfer instanceof Transfer.Paused(long untilMs) && nowMs >= untilMs);
+        return !plans.isValid(view, log, nowMs) || (mayTransfer && isUpkeepDue(false, nowMs));
     }
 
     private void plan(PartitionView view, RemoteLog log, long nowMs, long wallMs) {
-        boolean checksRetention = nowMs >= retentionAtMs || view.log().startOffset() != plannedLocalStart;
-        if (checksRetention) retentionAtMs = nowMs + copier.settings().taskIntervalMs();
-        planAtMs = retentionAtMs;
-        plannedStableEnd = view.lastStableOffset();
-        plannedLocalStart = view.log().startOffset();
-        plannedTiered = view.tiered();
-        plannedVersion = log.version();
+        boolean checksRetention =
+                plans.begin(view, log, nowMs, copier.settings().taskIntervalMs());
         Set<Situation.Flag> flags = EnumSet.noneOf(Situation.Flag.class);
         if (checksRetention) flags.add(Situation.Flag.RETENTION_CHECK_DUE);
-        if (isTransferring) flags.add(Situation.Flag.UPLOADING);
+        if (transfer instanceof Transfer.Running) flags.add(Situation.Flag.UPLOADING);
         if (upkeep.isRecopyDue()) flags.add(Situation.Flag.DAMAGED);
         if (isReplicated) flags.add(Situation.Flag.REPLICATED);
-        if (failure == null && !view.log().damaged() && copier.mayMerge()) flags.add(Situation.Flag.MAY_MERGE);
+        if (!health.isFailing() && !view.log().damaged() && copier.mayMerge()) flags.add(Situation.Flag.MAY_MERGE);
         if (wholeCopyFailed) flags.add(Situation.Flag.WHOLE_COPY_FAILED);
         if (copier.isDiskFilling()) flags.add(Situation.Flag.DISK_FILLING);
         boolean isInherited =
                 Math.max(RemoteLogs.copiedEnd(log, view.log()), view.log().startOffset()) < inheritedEnd;
-        if (isInherited || completeMs < copier.hurriedToMs()) flags.add(Situation.Flag.HURRIED);
+        if (isInherited || health.completeMs() < copier.hurriedToMs()) flags.add(Situation.Flag.HURRIED);
         if (marks.isDue(view)) flags.add(Situation.Flag.HURRIED);
         var progress = new Situation.Progress(
-                marks.goal(view, log, wallMs), backlog.pendingMs(nowMs), completeMs, emptyEnd, flags);
-        isPlanning = true;
+                marks.goal(view, log, wallMs), health.pendingMs(nowMs), health.completeMs(), emptyEnd, flags);
         copier.plan(
                 this,
                 new Situation(
@@ -353,125 +349,120 @@ final class LedPartition {
     }
 
     void onPlanned(Situation planned, Planner.Plan plan) {
-        isPlanning = false;
+        plans.onPlanned();
         if (!isCurrent(planned)) {
             invalidatePlan();
             advance();
             return;
         }
-        pendingBytes = plan.pendingBytes();
-        queued = null;
+        health.onPending(plan.pendingBytes());
+        dequeue();
         long nowMs = ports.lane().nowMs();
         Step step = givesWayToUpkeep(plan.step(), planned, nowMs) ? new Step.Upkeep() : plan.step();
         switch (step) {
             case Step.Change(RemoteLog next) -> {
-                retentionAtMs = Long.MIN_VALUE; // Until a check finds nothing to do.
+                plans.recheckRetention(); // Until a check finds nothing to do.
                 commit(planned.log(), next);
             }
-            case Step.Copy _, Step.Load _, Step.Upkeep _ -> enqueue(new Transfer(planned, step), nowMs);
+            case Step.Copy _, Step.Load _, Step.Upkeep _ -> enqueue(planned, step, nowMs);
             case Step.Wait(long delayMs) -> {
-                if (planAtMs > nowMs && delayMs < planAtMs - nowMs) planAtMs = nowMs + delayMs;
-                if (!isTransferring && dueSinceMs >= 0) {
-                    dueSinceMs = -1;
-                    onSuccess();
-                }
+                plans.expireIn(delayMs, nowMs);
+                if (!(transfer instanceof Transfer.Running) && health.isUploadDue()) health.onUploadDone();
             }
         }
-        publish(planned.log());
+        health.publish(planned.log());
     }
 
     private boolean givesWayToUpkeep(Step step, Situation planned, long nowMs) {
-        if (step instanceof Step.Change || (step instanceof Step.Copy copy && copy.extent() != Step.Extent.APPEND))
-            return false;
+        if (step instanceof Step.Change || step.replacesCopy()) return false;
         return RemoteLogs.matches(planned.log(), planned.view().log())
                 && isUpkeepDue(!(step instanceof Step.Wait), nowMs);
     }
 
     private boolean isUpkeepDue(boolean isOtherDue, long nowMs) {
-        return !isTransferring
+        return !(transfer instanceof Transfer.Running)
                 && nowMs >= upkeep.dueAtMs(isOtherDue)
                 && ports.access().generation().isPresent();
     }
 
     void onPlanningFailed(Throwable cause) {
-        isPlanning = false;
-        retentionAtMs = Long.MIN_VALUE;
-        planAtMs = onFailure(describe(cause));
+        plans.onFailed(onFailure(describe(cause)));
     }
 
     private boolean isCurrent(Situation planned) {
         PartitionView view = partition.view();
         long version = planned.log().version();
         return leads(view)
-                && !isCommitting
-                && uploaded == null
+                && !(commit instanceof Commit.Sent)
+                && !(transfer instanceof Transfer.Stored)
                 && version >= knownVersion
                 && version == view.remote().version();
     }
 
-    private void enqueue(Transfer transfer, long nowMs) {
-        if (transfer.step instanceof Step.Copy && dueSinceMs < 0) dueSinceMs = transfer.planned.nowMs();
-        if (isTransferring) return;
-        if (nowMs < transferAtMs) planAtMs = Math.min(planAtMs, transferAtMs);
+    private void enqueue(Situation planned, Step step, long nowMs) {
+        if (step instanceof Step.Copy) health.onUploadDue(planned.nowMs());
+        if (transfer instanceof Transfer.Running) return;
+        if (transfer instanceof Transfer.Paused(long untilMs) && nowMs < untilMs)
+            plans.expireIn(untilMs - nowMs, nowMs);
         else {
-            queued = transfer;
+            transfer = new Transfer.Queued(planned, step);
             copier.awaitTurn(this);
         }
     }
 
+    private void dequeue() {
+        if (transfer instanceof Transfer.Queued) transfer = new Transfer.Idle();
+    }
+
     /// Returns whether it has begun a transfer, whose end it reports to the copier.
     boolean onTurn() {
-        Transfer transfer = queued;
-        queued = null;
-        if (transfer == null || !isCurrent(transfer.planned)) return false;
-        Situation planned = transfer.planned;
-        replacesCopy = transfer.step instanceof Step.Copy(Step.Extent extent, long _) && extent != Step.Extent.APPEND;
-        if (transfer.step instanceof Step.Upkeep) return startUpkeep(transfer);
-        upkeep.onOtherTransfer(replacesCopy);
-        if (transfer.step instanceof Step.Copy copy) {
-            OptionalLong generation = ports.access().generation();
-            if (generation.isEmpty()) {
-                copier.onNoAccess();
-                return false;
-            }
-            upload = new Upload(ports, partition, planned, copy, generation.getAsLong(), copier::throttle);
-            whenTransferred(upload.start(), copy, result -> onUploaded(planned, copy, result));
-        } else {
-            TopicIdPartition id = partition.id();
-            whenTransferred(ports.manifests().load(id.topicId(), id.partition(), planned.log()), transfer.step, _ -> {
-                retentionAtMs = Long.MIN_VALUE;
-                onSuccess();
-            });
+        if (!(transfer instanceof Transfer.Queued(Situation planned, Step step))) return false;
+        dequeue();
+        if (!isCurrent(planned)) return false;
+        if (!(step instanceof Step.Upkeep)) upkeep.onOtherTransfer(step.replacesCopy());
+        if (step instanceof Step.Load) {
+            startLoad(planned, step);
+            return true;
         }
-        return true;
-    }
-
-    private boolean startUpkeep(Transfer transfer) {
         OptionalLong generation = ports.access().generation();
-        if (generation.isEmpty()) {
-            copier.onNoAccess();
-            return false;
-        }
-        RemoteLog base = transfer.planned.log();
-        var writer = new UpkeepWriter(ports, partition, transfer.planned, generation.getAsLong(), copier::throttle);
-        whenTransferred(
-                upkeep.start(writer.context()),
-                transfer.step,
-                result -> result.ifPresent(imported -> uploaded =
-                        new Uploaded(base, base.withManifest(Optional.of(imported.address())), imported.manifest())));
-        return true;
+        if (generation.isEmpty()) copier.onNoAccess();
+        else if (step instanceof Step.Copy copy) startUpload(planned, copy, generation.getAsLong());
+        else startUpkeep(planned, step, generation.getAsLong());
+        return generation.isPresent();
     }
 
-    private <T> void whenTransferred(CompletableFuture<T> transfer, Step step, Consumer<T> onResult) {
-        isTransferring = true;
-        var _ = transfer.whenComplete((result, cause) -> ports.lane().execute(() -> {
-            isTransferring = false;
-            upload = null;
-            planAtMs = Long.MIN_VALUE;
+    private void startLoad(Situation planned, Step step) {
+        TopicIdPartition id = partition.id();
+        run(step, ports.manifests().load(id.topicId(), id.partition(), planned.log()), () -> {}, _ -> {
+            plans.recheckRetention();
+            health.onSuccess();
+        });
+    }
+
+    private void startUpload(Situation planned, Step.Copy step, long generation) {
+        Upload upload = new Upload(ports, partition, planned, step, generation, copier::throttle);
+        run(step, upload.start(), upload::cancel, result -> onUploaded(planned, step, result));
+    }
+
+    private void startUpkeep(Situation planned, Step step, long generation) {
+        RemoteLog base = planned.log();
+        var writer = new UpkeepWriter(ports, partition, planned, generation, copier::throttle);
+        run(step, upkeep.start(writer.context()), () -> {}, result -> {
+            if (result.isEmpty()) return;
+            RemoteLog next = base.withManifest(Optional.of(result.get().address()));
+            transfer = new Transfer.Stored(new Uploaded(base, next, result.get().manifest()), false);
+        });
+    }
+
+    private <T> void run(Step step, CompletableFuture<T> work, Runnable cancel, Consumer<T> onResult) {
+        transfer = new Transfer.Running(cancel);
+        var _ = work.whenComplete((result, cause) -> ports.lane().execute(() -> {
+            transfer = new Transfer.Idle();
+            plans.invalidate();
             if (cause == null) onResult.accept(result);
             else if (leads(partition.view())) {
                 wholeCopyFailed |= step instanceof Step.Copy copy && copy.extent() == Step.Extent.WHOLE;
-                transferAtMs = onFailure(describe(cause));
+                transfer = new Transfer.Paused(onFailure(describe(cause)));
             }
             copier.onTransferEnded();
             advance();
@@ -480,7 +471,7 @@ final class LedPartition {
 
     private void onUploaded(Situation planned, Step.Copy step, Optional<Uploaded> result) {
         RemoteLog base = planned.log();
-        if (result.isPresent()) uploaded = result.get();
+        if (result.isPresent()) transfer = new Transfer.Stored(result.get(), step.replacesCopy());
         else if (!isCurrent(planned)) return;
         else if (step.extent() == Step.Extent.APPEND || base.isEmpty()) emptyEnd = step.limitOffset();
         else commit(base, RemoteLogs.emptyAt(base, planned.view().log().startOffset()));
@@ -490,40 +481,18 @@ final class LedPartition {
         return ports.manifests().cached(partition.id().topicId(), partition.id().partition(), log);
     }
 
-    private void onSuccess() {
-        failure = null;
-        backoffMs = 0;
-    }
-
     /// Returns when to try again.
     private long onFailure(String why) {
-        CopySettings settings = copier.settings();
         if (!isEnded) {
             copier.onFailure(partition.id(), why);
-            failure = why;
-            publish(RemoteParts.logOf(partition.view()));
+            health.onFailure(why);
         }
-        backoffMs = new Backoff(settings.minBackoffMs(), settings.maxBackoffMs()).after(backoffMs);
-        return ports.lane().nowMs() + backoffMs;
+        return health.backOff(copier.settings());
     }
 
     private static String describe(Throwable thrown) {
         Throwable cause =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    }
-
-    private void publish(RemoteLog log) {
-        long pendingMs = pendingBytes == 0 ? -1 : backlog.pendingMs(ports.lane().nowMs());
-        status = new CopyStatus(
-                partition.id(),
-                leaderEpoch,
-                log.mode(),
-                log.endOffset(),
-                -1,
-                pendingBytes,
-                pendingMs < 0 ? -1 : ports.clock().nowMs() - pendingMs,
-                dueSinceMs,
-                Optional.ofNullable(failure));
     }
 }

@@ -19,6 +19,10 @@ sealed interface Step {
     /// Nothing is due within `delayMs`, unless the partition changes.
     record Wait(long delayMs) implements Step {}
 
+    default boolean replacesCopy() {
+        return this instanceof Copy copy && copy.extent() != Extent.APPEND;
+    }
+
     enum Extent {
         /// Continues the copy.
         APPEND,
