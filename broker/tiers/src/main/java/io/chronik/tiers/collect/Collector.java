@@ -171,11 +171,11 @@ public final class Collector implements AutoCloseable {
 
     private CompletableFuture<Void> sweep(Marks marks) {
         if (context.ownership.isEmpty()) return markAndPin(marks);
-        StoreOwnership ownership = context.ownership.get();
+        ClaimProtocol claims = context.ownership.get().claims();
         ObjectStore store = context.stores.of("");
         // The image is read after the rotation is committed, and the points and pins after the image.
-        return steps.then(ownership.rotate(), generation -> {
-            Sweep sweep = new Sweep(store, ownership, marks, generation);
+        return steps.then(claims.rotate(), generation -> {
+            Sweep sweep = new Sweep(store, claims, marks, generation);
             CompletableFuture<Void> marked = steps.then(
                     markAndPin(marks), _ -> CompletableFuture.allOf(marks.addPins(store), marks.addTakeovers(store)));
             return steps.accept(
@@ -204,7 +204,7 @@ public final class Collector implements AutoCloseable {
         }
         Throwable thrown = Objects.requireNonNullElse(failure.get().getCause(), failure.get());
         // The ownership reports the first itself, and the second is a failover.
-        if (thrown instanceof StoreOwnership.NotOwner || thrown instanceof ApiException) {
+        if (thrown instanceof ClaimProtocol.NotOwner || thrown instanceof ApiException) {
             problem = "";
             return;
         }
@@ -222,7 +222,7 @@ public final class Collector implements AutoCloseable {
     /// One pass over the listing, which is never in memory as a whole.
     private final class Sweep {
         private final ObjectStore store;
-        private final StoreOwnership ownership;
+        private final ClaimProtocol claims;
         private final Marks marks;
         private final long generation;
         private final long deletedBefore = deletedObjects;
@@ -233,9 +233,9 @@ public final class Collector implements AutoCloseable {
         private long sizeBytes;
         private long inDoubt;
 
-        Sweep(ObjectStore store, StoreOwnership ownership, Marks marks, long generation) {
+        Sweep(ObjectStore store, ClaimProtocol claims, Marks marks, long generation) {
             this.store = store;
-            this.ownership = ownership;
+            this.claims = claims;
             this.marks = marks;
             this.generation = generation;
         }
@@ -253,9 +253,9 @@ public final class Collector implements AutoCloseable {
                 }
             }
             if (garbage.isEmpty()) return Steps.done();
-            return steps.then(ownership.confirm(), claim -> {
+            return steps.then(claims.confirm(), claim -> {
                 if (claim.generation() != generation || !isController())
-                    throw new StoreOwnership.NotOwner("The claim or the controller changed during the cleanup.");
+                    throw new ClaimProtocol.NotOwner("The claim or the controller changed during the cleanup.");
                 return steps.forEach(
                         garbage,
                         entry -> steps.accept(store.delete(entry.key()), _ -> {

@@ -59,7 +59,7 @@ public record OwnerService(
                     pins);
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof ApiException rejected) throw rejected;
-            if (failed.getCause() instanceof StoreOwnership.NotOwner)
+            if (failed.getCause() instanceof ClaimProtocol.NotOwner)
                 throw new InvalidRequestException(Steps.describe(failed));
             // The request may have taken effect, and this error has it audited.
             throw new UnknownServerException(Steps.describe(failed));
@@ -86,7 +86,7 @@ public record OwnerService(
             throw new InvalidRequestException("The store " + store.url() + " has no pin of the cluster " + clusterId
                     + ". List the pins with `chronik storage pins`.");
         }
-        owner.confirm().join();
+        owner.claims().confirm().join();
         store.delete(Pin.key(clusterId)).join();
     }
 }

@@ -11,7 +11,6 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.tiers.owner.Heartbeat;
 import io.chronik.tiers.owner.OriginalCluster;
 import io.chronik.tiers.owner.OwnerMarker;
-import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.WriteAccess;
 import java.util.Comparator;
 import java.util.List;
@@ -20,16 +19,20 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Knows whether this node may write to its store, and on the controller keeps the cluster's claim to it.
 ///
-/// A claim changes in three steps: commit it, write its [OwnerMarker], and list the markers to confirm that it is the
-/// only newest one. Any controller finishes a change that another has begun. Only a confirmed claim is rotated, so of
-/// two clusters that share a past, the first to rotate locks the other out. Each new controller rotates at once, which
-/// outdates every earlier copy of the data directories.
+/// It lists the store's markers again and again, and after each change of the claim. Each new controller rotates the
+/// claim at once ([ClaimProtocol]), which outdates every earlier copy of the data directories.
+///
+/// ```
+///   Check:   Scheduled ──timer, new claim──▶ Running ──done──▶ Scheduled
+///                                               └──new claim──▶ Outdated ──done──▶ Running
+///   Access:  any ──a listing──▶ Writing, Denied or Doubted;  Writing ──a request fails──▶ Denied
+///   Health:  Working ──a request fails──▶ Failing ──a check succeeds after the failure has expired──▶ Working
+/// ```
 ///
 /// The state belongs to the lane. The public methods are thread-safe and never block.
 public final class StoreOwnership implements WriteAccess, AutoCloseable {
@@ -43,27 +46,48 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
     private final int nodeId;
     private final MetadataService metadata;
     private final ObjectStore store;
-    private final LongSupplier random;
+    private final ClaimProtocol claims;
     private final CollectSettings settings;
     private final Backoff backoff;
     private final OriginalCluster original = new OriginalCluster();
 
-    private Lane.Timer timer = () -> {};
-    private boolean checking;
-    private boolean checkAgain;
+    private Check check = new Check.Scheduled(() -> {});
+    private volatile Access access = new Access.Denied("");
+    private volatile Health health = new Health.Working();
+    private volatile boolean closed;
     private boolean rotatedAsController;
     private long retryMs;
-    private long doubtfulSinceMs = -1;
-    /// Until then, the failure that another part has reported stays a finding.
-    private long failureExpiresMs;
     private long pausedUntilMs;
     private long pauseMs;
 
-    private volatile boolean closed;
-    private volatile boolean isCopy;
-    private volatile OptionalLong generation = OptionalLong.empty();
-    private volatile String problem = "";
-    private volatile String failure = "";
+    private sealed interface Check {
+        record Scheduled(Lane.Timer timer) implements Check {}
+
+        record Running() implements Check {}
+
+        /// Running, and the next follows at once.
+        record Outdated() implements Check {}
+    }
+
+    /// What the last listing has shown.
+    private sealed interface Access {
+        /// For the operator; empty if there is none.
+        String problem();
+
+        record Writing(long generation, String problem) implements Access {}
+
+        record Denied(String problem) implements Access {}
+
+        /// Denied for a reason that [may be transient][Ownership#mayBeTransient], and so is no problem at first.
+        record Doubted(boolean isCopy, long sinceMs, String problem) implements Access {}
+    }
+
+    private sealed interface Health {
+        record Working() implements Health {}
+
+        /// Until `expiresMs`, it stays a finding even if checks succeed.
+        record Failing(String text, long expiresMs) implements Health {}
+    }
 
     public StoreOwnership(
             Lane lane,
@@ -77,12 +101,11 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.store = store;
-        this.random = random;
+        this.claims = new ClaimProtocol(steps, metadata, store, random);
         this.settings = settings;
         this.backoff = new Backoff(settings.minRetryMs(), settings.maxRetryMs());
         this.retryMs = settings.minRetryMs();
         this.pausedUntilMs = lane.nowMs();
-        this.failureExpiresMs = lane.nowMs();
     }
 
     public void start() {
@@ -99,7 +122,9 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
 
     @Override
     public OptionalLong generation() {
-        return generation;
+        return !closed && access instanceof Access.Writing writing
+                ? OptionalLong.of(writing.generation())
+                : OptionalLong.empty();
     }
 
     /// Stops writing until a listing succeeds, unless the failure is about a single object.
@@ -112,7 +137,10 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
 
     /// One sentence for each problem with the store or its ownership.
     public List<String> findings() {
-        return Stream.of(problem, failure).filter(text -> !text.isEmpty()).toList();
+        String failure = health instanceof Health.Failing failing ? failing.text() : "";
+        return Stream.of(access.problem(), failure)
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     /// Makes this cluster the owner, whoever was. The objects that it does not refer to become garbage after
@@ -120,13 +148,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
     ///
     /// @return the new generation
     public CompletableFuture<Long> takeOver(long nowMs, long retentionMs) {
-        CompletableFuture<Long> taken = steps.start(() -> steps.then(markerKeys(), keys -> {
-            long ours = claim().map(StoreClaim::generation).orElse(0L);
-            // The owner may have committed one generation more than it has written.
-            long next = Math.max(ours, Ownership.newestGeneration(keys)) + 2;
-            Optional<StoreClaim> from = claim();
-            return steps.then(Takeover.record(store, next, nowMs, retentionMs), _ -> change(from, next, newToken()));
-        }));
+        CompletableFuture<Long> taken = claims.takeOver(nowMs, retentionMs);
         steps.whenDone(taken, failed -> {
             if (failed.isPresent()) return;
             LOG.atInfo().addKeyValue("url", store.url()).log("took over the object store");
@@ -138,109 +160,70 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        generation = OptionalLong.empty();
     }
 
     ObjectStore store() {
         return store;
     }
 
+    ClaimProtocol claims() {
+        return claims;
+    }
+
     /// Whether another cluster with this one's id owns the store.
     boolean isCopy() {
-        return isCopy;
-    }
-
-    /// Begins the next generation, and returns it once it is confirmed.
-    CompletableFuture<Long> rotate() {
-        return steps.then(confirm(), claim -> change(Optional.of(claim), claim.generation() + 1, claim.token()));
-    }
-
-    /// Completes with the claim if the store has its marker and no newer one.
-    CompletableFuture<StoreClaim> confirm() {
-        return steps.then(steps.start(this::markerKeys), keys -> CompletableFuture.completedFuture(confirmed(keys)));
-    }
-
-    private StoreClaim confirmed(List<String> keys) {
-        ClusterImage image = metadata.image();
-        Ownership ownership = ownership(keys, image);
-        if (ownership.state() == Ownership.State.OWNED)
-            return image.tiers().claim().orElseThrow();
-        throw new NotOwner(
-                ownership.problem().isEmpty()
-                        ? "The claim of the store " + store.url() + " is not complete yet."
-                        : ownership.problem());
-    }
-
-    /// The cluster does not own the store, or cannot be sure at the moment.
-    static final class NotOwner extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        NotOwner(String message) {
-            super(message);
-        }
-    }
-
-    private CompletableFuture<Long> change(Optional<StoreClaim> from, long next, Uuid previousToken) {
-        Uuid expected = from.map(StoreClaim::token).orElse(Ownership.NO_TOKEN);
-        var change = new ClaimChanges.Change(expected, store.url(), next, newToken(), previousToken);
-        return steps.then(ClaimChanges.DECISION.submit(metadata, change), committed -> {
-            if (!committed)
-                throw new NotOwner("The claim of the store " + store.url() + " has just changed. Try again.");
-            return steps.then(steps.then(mark(change.claim()), _ -> markerKeys()), keys -> {
-                // A controller that has seen the marker may have begun the next generation already.
-                if (claim().orElseThrow().generation() == next
-                        || !ownership(keys, metadata.image()).allowsWriting()) confirmed(keys);
-                // The previous marker stays, so that a listing that runs meanwhile cannot miss both.
-                List<OwnerMarker> old = Ownership.markers(keys)
-                        .filter(marker -> marker.generation() < next - 1)
-                        .toList();
-                return steps.forEach(old, marker -> store.delete(marker.key())).handle((_, _) -> next);
-            });
-        });
-    }
-
-    private CompletableFuture<Void> mark(StoreClaim claim) {
-        OwnerMarker marker = new OwnerMarker(
-                claim.generation(), claim.token(), metadata.image().recovery().generation(), metadata.clusterId());
-        return store.put(marker.key(), marker.content());
+        return access instanceof Access.Doubted doubted && doubted.isCopy();
     }
 
     private void onImage(boolean claimChanged) {
-        boolean isNewController = isController() && !rotatedAsController && generation.isPresent() && problem.isEmpty();
+        boolean isNewController = isController()
+                && !rotatedAsController
+                && generation().isPresent()
+                && access.problem().isEmpty();
         if (!isController()) rotatedAsController = false;
         if (claimChanged) retryMs = settings.minRetryMs();
-        if (claimChanged || (isNewController && failure.isEmpty() && !checking)) check();
+        if (claimChanged || (isNewController && health instanceof Health.Working && check instanceof Check.Scheduled))
+            check();
     }
 
     private void onReported(StoreFailure cause) {
-        boolean isRepeated = lane.nowMs() < failureExpiresMs;
-        report(cause);
-        failureExpiresMs = lane.nowMs() + 2 * settings.maxRetryMs();
+        boolean isRepeated = health instanceof Health.Failing failing && lane.nowMs() < failing.expiresMs();
+        report(cause, lane.nowMs() + 2 * settings.maxRetryMs());
+        if (generation().isEmpty()) return;
         if (cause.kind() == StoreFailure.Kind.NO_SUCH_OBJECT || cause.kind() == StoreFailure.Kind.DAMAGED_OBJECT) {
-            if (!checking && generation.isPresent()) checkIn(settings.maxRetryMs());
+            rescheduleCheck(settings.maxRetryMs());
             return;
         }
-        if (generation.isEmpty()) return;
         // A store that lists but rejects writes passes every probe, so the pause has a backoff of its own.
         pauseMs = backoff.after(isRepeated ? pauseMs : 0);
         pausedUntilMs = lane.nowMs() + pauseMs;
-        generation = OptionalLong.empty();
-        if (!checking) checkIn(pauseMs);
+        stopWriting();
+        rescheduleCheck(pauseMs);
+    }
+
+    private void stopWriting() {
+        if (access instanceof Access.Writing) access = new Access.Denied(access.problem());
     }
 
     private void check() {
         if (closed) return;
-        checkAgain = checking;
-        if (checking) return;
-        checking = true;
+        if (!(check instanceof Check.Scheduled(Lane.Timer timer))) {
+            check = new Check.Outdated();
+            return;
+        }
         timer.cancel();
-        steps.whenDone(steps.start(() -> steps.then(markerKeys(), this::onMarkers)), this::onChecked);
+        startCheck();
+    }
+
+    private void startCheck() {
+        check = new Check.Running();
+        steps.whenDone(steps.start(() -> steps.then(claims.markerKeys(), this::onMarkers)), this::onChecked);
     }
 
     private CompletableFuture<Void> onMarkers(List<String> keys) {
         ClusterImage image = metadata.image();
         Optional<StoreClaim> claim = image.tiers().claim();
-        Ownership ownership = ownership(keys, image);
+        Ownership ownership = claims.ownership(keys, image);
         if (ownership.state() == Ownership.State.UNCLAIMED) return onUnclaimed(image);
         if (ownership.state() == Ownership.State.RECOVERED) {
             return steps.accept(
@@ -254,11 +237,9 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         publish(ownership, claim);
         if (!isController()) return Steps.done();
         if (ownership.state() == Ownership.State.ROTATING)
-            return steps.accept(mark(claim.orElseThrow()), _ -> checkAgain = true);
+            return steps.accept(claims.mark(claim.orElseThrow()), _ -> check());
         if (ownership.state() != Ownership.State.OWNED || rotatedAsController) return Steps.done();
-        StoreClaim confirmed = claim.orElseThrow();
-        return steps.accept(
-                change(claim, confirmed.generation() + 1, confirmed.token()), _ -> rotatedAsController = true);
+        return steps.accept(claims.rotate(claim.orElseThrow()), _ -> rotatedAsController = true);
     }
 
     private CompletableFuture<Void> onUnclaimed(ClusterImage image) {
@@ -288,67 +269,72 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
             boolean isBegun = claim.isPresent() && claim.get().url().equals(store.url());
             long next = claim.map(StoreClaim::generation).orElse(0L) + 1;
             CompletableFuture<?> claimed =
-                    isBegun ? mark(claim.orElseThrow()) : change(claim, next, Ownership.NO_TOKEN);
-            return steps.accept(claimed, _ -> checkAgain = true);
+                    isBegun ? claims.mark(claim.orElseThrow()) : claims.change(claim, next, Ownership.NO_TOKEN);
+            return steps.accept(claimed, _ -> check());
         });
     }
 
     private void publish(Ownership ownership, Optional<StoreClaim> claim) {
-        boolean mayWrite = !closed
-                && ownership.allowsWriting()
-                && !Ownership.isFirst(claim.orElseThrow())
-                && lane.nowMs() >= pausedUntilMs;
-        generation = mayWrite ? OptionalLong.of(claim.orElseThrow().generation()) : OptionalLong.empty();
-        isCopy = ownership.state() == Ownership.State.COPY;
-        if (!ownership.mayBeTransient()) doubtfulSinceMs = -1;
-        else if (doubtfulSinceMs < 0) doubtfulSinceMs = lane.nowMs();
-        boolean isCertain = doubtfulSinceMs < 0 || lane.nowMs() - doubtfulSinceMs >= settings.maxRetryMs();
-        String text = isCertain ? ownership.problem() : "";
-        if (text.equals(problem)) return;
-        problem = text;
-        if (!text.isEmpty()) LOG.atWarn().addKeyValue("problem", text).log("the object store needs attention");
+        String before = access.problem();
+        access = accessUnder(ownership, claim, lane.nowMs());
+        String problem = access.problem();
+        if (!problem.isEmpty() && !problem.equals(before))
+            LOG.atWarn().addKeyValue("problem", problem).log("the object store needs attention");
+    }
+
+    private Access accessUnder(Ownership ownership, Optional<StoreClaim> claim, long nowMs) {
+        if (ownership.allowsWriting() && !Ownership.isFirst(claim.orElseThrow()) && nowMs >= pausedUntilMs)
+            return new Access.Writing(claim.orElseThrow().generation(), ownership.problem());
+        if (!ownership.mayBeTransient()) return new Access.Denied(ownership.problem());
+        long sinceMs = access instanceof Access.Doubted doubted ? doubted.sinceMs() : nowMs;
+        String problem = nowMs - sinceMs >= settings.maxRetryMs() ? ownership.problem() : "";
+        return new Access.Doubted(ownership.state() == Ownership.State.COPY, sinceMs, problem);
     }
 
     private void onChecked(Optional<Throwable> thrown) {
-        checking = false;
         if (closed) return;
         Optional<StoreFailure> cause = thrown.flatMap(StoreFailure::in);
         if (cause.isPresent()) {
-            generation = OptionalLong.empty();
-            failureExpiresMs = lane.nowMs();
-            report(cause.get());
+            stopWriting();
+            report(cause.get(), lane.nowMs());
         } else if (thrown.isPresent()) {
             LOG.atDebug().addKeyValue("cause", Steps.describe(thrown.get())).log("cannot change the store's claim yet");
-        } else if (!failure.isEmpty() && lane.nowMs() >= failureExpiresMs) {
-            failure = "";
+        } else if (health instanceof Health.Failing failing && lane.nowMs() >= failing.expiresMs()) {
+            health = new Health.Working();
             LOG.atInfo().addKeyValue("url", store.url()).log("the object store works again");
         }
-        if (checkAgain) {
-            check();
-        } else if (thrown.isEmpty() && generation.isPresent()) {
+        if (check instanceof Check.Outdated) {
+            startCheck();
+        } else if (thrown.isEmpty() && generation().isPresent()) {
             retryMs = settings.minRetryMs();
-            checkIn(failure.isEmpty() ? settings.checkIntervalMs() : settings.maxRetryMs());
+            checkIn(health instanceof Health.Working ? settings.checkIntervalMs() : settings.maxRetryMs());
         } else {
             checkIn(retryMs);
             retryMs = backoff.after(retryMs);
         }
     }
 
-    private void checkIn(long delayMs) {
+    /// A running check schedules the next one itself.
+    private void rescheduleCheck(long delayMs) {
+        if (!(check instanceof Check.Scheduled(Lane.Timer timer))) return;
         timer.cancel();
-        timer = lane.after(delayMs, this::check);
+        checkIn(delayMs);
     }
 
-    private void report(StoreFailure cause) {
+    private void checkIn(long delayMs) {
+        check = new Check.Scheduled(lane.after(delayMs, this::check));
+    }
+
+    private void report(StoreFailure cause, long expiresMs) {
         String summary = "The object store " + store.url() + " " + describe(cause.kind()) + ": ";
-        if (!failure.startsWith(summary)) {
+        if (!(health instanceof Health.Failing failing && failing.text().startsWith(summary))) {
             LOG.atWarn()
                     .addKeyValue("url", store.url())
                     .addKeyValue("kind", cause.kind())
                     .addKeyValue("cause", cause.getMessage())
                     .log("a request to the object store failed");
         }
-        failure = summary + cause.getMessage();
+        health = new Health.Failing(summary + cause.getMessage(), expiresMs);
     }
 
     private static String describe(StoreFailure.Kind kind) {
@@ -370,28 +356,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
         };
     }
 
-    private CompletableFuture<List<String>> markerKeys() {
-        return steps.keys(store, OwnerMarker.PREFIX);
-    }
-
-    private Ownership ownership(List<String> keys, ClusterImage image) {
-        return Ownership.of(
-                keys,
-                image.tiers().claim(),
-                store.url(),
-                metadata.clusterId(),
-                image.recovery().generation());
-    }
-
-    private Optional<StoreClaim> claim() {
-        return metadata.image().tiers().claim();
-    }
-
     private boolean isController() {
         return metadata.controllerId() == nodeId;
-    }
-
-    private Uuid newToken() {
-        return new Uuid(random.getAsLong() | 1, random.getAsLong());
     }
 }

@@ -257,6 +257,7 @@ class StoreOwnershipTest {
                     TestCluster own = clusters.get(i / 2);
                     var _ = nodes.get(i)
                             .ownership()
+                            .claims()
                             .rotate()
                             .thenAccept(generation -> sweepers.merge(
                                     generation, own, (a, b) -> a.equals(b) ? a : new TestCluster(clock, "both", 0)));
