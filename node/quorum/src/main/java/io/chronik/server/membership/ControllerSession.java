@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -36,9 +37,12 @@ import org.slf4j.LoggerFactory;
 /// open and it has caught up with the metadata, and requests a controlled shutdown when it stops. Everything runs
 /// on the session's lane.
 ///
-///     Registering --accepted--> Fenced <--heartbeat response--> Serving
-///     any --the controller does not know this epoch--> Registering
-///     any --shutDown()--> leaving: the same states, and each heartbeat requests a shutdown
+///     Registration:  Registering --accepted--> Fenced <--heartbeat response--> Serving
+///                    any --the controller does not know this epoch--> Registering
+///     Exchange:      Scheduled --send--> Awaiting --response, failure--> Scheduled
+///                    Awaiting --new leader, closed connection--> Awaiting, for another request
+///                    any --stop(), a fatal response--> Stopped
+///     Intent:        Staying --shutDown()--> Leaving
 ///
 /// A node that has had no heartbeat response for most of the session timeout is *isolated*. It stops serving
 /// clients, because they would wait here for partitions that are about to get other leaders. Safety does not depend
@@ -84,32 +88,45 @@ public final class ControllerSession {
     private final CompletableFuture<Void> mayShutDown = new CompletableFuture<>();
     private final Set<Integer> watched = new HashSet<>();
 
-    private State state = State.REGISTERING;
+    private volatile Registration registration = new Registration.Registering();
+    private Exchange exchange = new Exchange.Scheduled(() -> {});
+    private Intent intent = new Intent.Staying();
+
+    // What the node has told the session.
     private List<RawTaggedField> attached = List.of();
-    private volatile long epoch = NO_EPOCH;
-    private volatile Optional<Impairment> handedOver = Optional.empty();
     private NodeCondition condition = NodeCondition.GOOD;
     private boolean withdrawn;
     private boolean replicasOpen;
-    private boolean leaving;
-    private boolean stopped;
+
+    private volatile Optional<Impairment> handedOver = Optional.empty();
     private volatile boolean reportedServing;
     private long lastHeardMs;
-    private long leavingSinceMs;
-    /// Numbers the requests, so that only the response to the latest one is processed.
-    private long lastRequestId;
-
-    private boolean waiting;
-    private boolean sentReady;
-    private boolean sentLeaving;
-    private Lane.@Nullable Timer next;
+    private long requestCount;
     private @Nullable Leader lastLeader;
     private @Nullable Errors lastError;
 
-    private enum State {
-        REGISTERING,
-        FENCED,
-        SERVING
+    private sealed interface Registration {
+        record Registering() implements Registration {}
+
+        record Fenced(long epoch) implements Registration {}
+
+        record Serving(long epoch) implements Registration {}
+    }
+
+    private sealed interface Exchange {
+        record Scheduled(Lane.Timer timer) implements Exchange {}
+
+        /// Only the response to this request is processed. `ready` and `intent` are what it has told the controller.
+        record Awaiting(long requestId, long sentMs, boolean ready, Intent intent) implements Exchange {}
+
+        record Stopped() implements Exchange {}
+    }
+
+    private sealed interface Intent {
+        record Staying() implements Intent {}
+
+        /// Each heartbeat requests a shutdown.
+        record Leaving(long sinceMs) implements Intent {}
     }
 
     /// `lane` must not be shared.
@@ -134,7 +151,6 @@ public final class ControllerSession {
     public CompletableFuture<Void> start() {
         lane.execute(() -> {
             lastHeardMs = nowMs();
-
             send();
             watch();
         });
@@ -145,7 +161,7 @@ public final class ControllerSession {
     public void onReplicasOpen() {
         lane.execute(() -> {
             replicasOpen = true;
-            if (state == State.FENCED) sendNow();
+            if (registration instanceof Registration.Fenced) sendNow();
         });
     }
 
@@ -158,8 +174,7 @@ public final class ControllerSession {
     /// controller responds. It may never complete, so the caller must apply a timeout.
     public CompletableFuture<Void> shutDown() {
         lane.execute(() -> {
-            if (!leaving) leavingSinceMs = nowMs();
-            leaving = true;
+            if (!isLeaving()) intent = new Intent.Leaving(nowMs());
             sendNow();
         });
         return mayShutDown;
@@ -203,55 +218,54 @@ public final class ControllerSession {
     /// No more heartbeats.
     public void stop() {
         lane.execute(() -> {
-            stopped = true;
-            cancelNext();
+            cancelTimer();
+            exchange = new Exchange.Stopped();
         });
     }
 
     /// The epoch of the current registration, or [#NO_EPOCH]. Thread-safe.
     public long epoch() {
-        return epoch;
+        return switch (registration) {
+            case Registration.Registering() -> NO_EPOCH;
+            case Registration.Fenced(long epoch) -> epoch;
+            case Registration.Serving(long epoch) -> epoch;
+        };
     }
 
     private void sendNow() {
-        Leader leader = log.leader();
         // Keep waiting for the outstanding response, unless the leader has changed.
-        if (waiting && leader.equals(lastLeader)) return;
+        if (exchange instanceof Exchange.Awaiting && log.leader().equals(lastLeader)) return;
         send();
     }
 
     private void send() {
-        cancelNext();
-        sentReady = ready();
-        sentLeaving = leaving;
-        if (stopped) return;
+        if (exchange instanceof Exchange.Stopped) return;
+        cancelTimer();
         Leader leader = log.leader();
         if (isDeposed(leader)) {
             lastHeardMs = nowMs() - isolatedAfterMs() + deposedGraceMs();
             lane.after(deposedGraceMs() + 1, this::stopServingIfIsolated);
         }
         lastLeader = leader;
-        long requestId = ++lastRequestId;
-        waiting = leader.known();
-        if (!waiting) {
+        if (!leader.known()) {
             sendAfter(NO_LEADER_RETRY_MS);
             return;
         }
         PeerConnection connection = peers.to(leader.nodeId(), Purpose.HEARTBEAT);
         if (watched.add(leader.nodeId()))
             connection.onClosed(reason -> lane.execute(() -> onClosed(leader.nodeId(), reason)));
-        long sentMs = nowMs();
+        var sent = new Exchange.Awaiting(++requestCount, nowMs(), ready(), intent);
+        exchange = sent;
         var _ = connection
                 .send(request(), (int) Math.max(1, node.sessionTimeoutMs() / 2))
-                .whenComplete(
-                        (response, failure) -> lane.execute(() -> onResponse(requestId, sentMs, response, failure)));
+                .whenComplete((response, failure) -> lane.execute(() -> onResponse(sent, response, failure)));
     }
 
     private AbstractRequest.Builder<? extends AbstractRequest> request() {
-        return state == State.REGISTERING
+        return registration instanceof Registration.Registering
                 ? SessionRequests.registration(node)
                 : SessionRequests.heartbeat(
-                        node.nodeId(), epoch, log.appliedIndex(), !ready(), leaving, takeAttached());
+                        node.nodeId(), epoch(), log.appliedIndex(), !ready(), isLeaving(), takeAttached());
     }
 
     private List<RawTaggedField> takeAttached() {
@@ -262,7 +276,11 @@ public final class ControllerSession {
     }
 
     private boolean ready() {
-        return (replicasOpen && !withdrawn) || leaving;
+        return (replicasOpen && !withdrawn) || isLeaving();
+    }
+
+    private boolean isLeaving() {
+        return intent instanceof Intent.Leaving;
     }
 
     /// The controller has seen the connection close too, and fences this node unless it reconnects quickly.
@@ -271,44 +289,39 @@ public final class ControllerSession {
         if (broken && log.leader().nodeId() == nodeId) send();
     }
 
-    private void onResponse(long requestId, long sentMs, @Nullable PeerResponse response, @Nullable Throwable failure) {
+    private void onResponse(Exchange.Awaiting sent, @Nullable PeerResponse response, @Nullable Throwable failure) {
         if (response != null) response.release().run();
-        if (requestId != lastRequestId || stopped) return;
-        waiting = false;
+        if (!exchange.equals(sent)) return;
         if (response == null) {
             LOG.atDebug().setCause(failure).log("no response from the controller");
             sendAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             return;
         }
         switch (response.body()) {
-            case BrokerRegistrationResponse registered ->
-                onRegistration(
-                        Errors.forCode(registered.data().errorCode()),
-                        registered.data().brokerEpoch(),
-                        sentMs);
-            case BrokerHeartbeatResponse heartbeat -> onHeartbeat(heartbeat.data(), sentMs);
+            case BrokerRegistrationResponse registered -> onRegistration(registered.data(), sent);
+            case BrokerHeartbeatResponse heartbeat -> onHeartbeat(heartbeat.data(), sent);
             default -> throw new IllegalStateException("not a registration or heartbeat response: " + response.body());
         }
     }
 
-    private void onRegistration(Errors error, long newEpoch, long sentMs) {
+    private void onRegistration(BrokerRegistrationResponseData response, Exchange.Awaiting sent) {
+        Errors error = Errors.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
-                epoch = newEpoch;
-                state = State.FENCED;
+                registration = new Registration.Fenced(response.brokerEpoch());
                 lastError = null;
-                lastHeardMs = sentMs;
-                LOG.atInfo().addKeyValue("nodeEpoch", newEpoch).log("registered");
-                events.onRegistered(newEpoch);
+                lastHeardMs = sent.sentMs();
+                LOG.atInfo().addKeyValue("nodeEpoch", epoch()).log("registered");
+                events.onRegistered(epoch());
                 send();
             }
             case INCONSISTENT_CLUSTER_ID -> {
-                stopped = true;
+                exchange = new Exchange.Stopped();
                 onFatal.accept(new InconsistentClusterIdException("the controller is not in cluster " + node.clusterId()
                         + ", which this data directory belongs to"));
             }
             case UNSUPPORTED_VERSION -> {
-                stopped = true;
+                exchange = new Exchange.Stopped();
                 onFatal.accept(new UnsupportedVersionException("this cluster's metadata version ("
                         + MetadataVersions.FEATURE + ") is not supported by this release ("
                         + MetadataVersions.OF_THIS_RELEASE.supported()
@@ -321,26 +334,26 @@ public final class ControllerSession {
         }
     }
 
-    private void onHeartbeat(BrokerHeartbeatResponseData response, long sentMs) {
+    private void onHeartbeat(BrokerHeartbeatResponseData response, Exchange.Awaiting sent) {
         Errors error = Errors.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
-                lastHeardMs = sentMs;
+                lastHeardMs = sent.sentMs();
                 lastError = null;
-                boolean wasServing = state == State.SERVING;
-                state = response.isFenced() ? State.FENCED : State.SERVING;
-                if (wasServing != (state == State.SERVING)) onFencing(response.isFenced());
+                boolean fenced = response.isFenced();
+                boolean wasFenced = !(registration instanceof Registration.Serving);
+                registration = fenced ? new Registration.Fenced(epoch()) : new Registration.Serving(epoch());
+                if (fenced != wasFenced) onFencing(fenced);
                 onHandedOver(ConditionField.read(response));
-                reportServing(state == State.SERVING && !withdrawn);
-                if (leaving && response.shouldShutDown()) mayShutDown.complete(null);
-                if (sentReady != ready() || sentLeaving != leaving) send();
-                else sendAfter(state == State.FENCED && replicasOpen && !withdrawn ? FENCED_BEAT_MS : beatMs());
+                reportServing(!fenced && !withdrawn);
+                if (isLeaving() && response.shouldShutDown()) mayShutDown.complete(null);
+                if (sent.ready() != ready() || !sent.intent().equals(intent)) send();
+                else sendAfter(fenced && replicasOpen && !withdrawn ? FENCED_BEAT_MS : beatMs());
             }
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
                 logRejection("this node's registration is no longer valid; registering again", error);
-                state = State.REGISTERING;
-                epoch = NO_EPOCH;
-                if (leaving) mayShutDown.complete(null); // There is nothing to hand over.
+                registration = new Registration.Registering();
+                if (isLeaving()) mayShutDown.complete(null); // There is nothing to hand over.
                 reportServing(false);
                 send();
             }
@@ -366,10 +379,10 @@ public final class ControllerSession {
     }
 
     private void onFencing(boolean fenced) {
-        if (!fenced) LOG.atInfo().addKeyValue("nodeEpoch", epoch).log("unfenced: this node can lead partitions");
-        else if (!leaving)
+        if (!fenced) LOG.atInfo().addKeyValue("nodeEpoch", epoch()).log("unfenced: this node can lead partitions");
+        else if (!isLeaving())
             LOG.atWarn()
-                    .addKeyValue("nodeEpoch", epoch)
+                    .addKeyValue("nodeEpoch", epoch())
                     .log("the controller has fenced this node, so it leaves ISRs and leads no partitions; the"
                             + " controller's log has the reason");
         if (!fenced) firstServing.complete(null);
@@ -384,10 +397,11 @@ public final class ControllerSession {
     }
 
     private void watch() {
-        if (stopped) return;
+        if (exchange instanceof Exchange.Stopped) return;
         if (!log.leader().equals(lastLeader) && log.leader().known()) send();
         stopServingIfIsolated();
-        if (leaving && nowMs() - Math.max(lastHeardMs, leavingSinceMs) > LEAVE_ALONE_MS) mayShutDown.complete(null);
+        if (intent instanceof Intent.Leaving(long sinceMs) && nowMs() - Math.max(lastHeardMs, sinceMs) > LEAVE_ALONE_MS)
+            mayShutDown.complete(null);
         lane.after(untilNextWatchMs(), this::watch);
     }
 
@@ -398,7 +412,7 @@ public final class ControllerSession {
     }
 
     private void stopServingIfIsolated() {
-        if (stopped || !isolated()) return;
+        if (exchange instanceof Exchange.Stopped || !isolated()) return;
         if (reportedServing)
             LOG.atWarn()
                     .log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
@@ -410,7 +424,10 @@ public final class ControllerSession {
     /// other nodes had not heard from it for a whole fetch timeout, so the new controller will fence it that much
     /// sooner.
     private boolean isDeposed(Leader now) {
-        return !leaving && lastLeader != null && lastLeader.nodeId() == node.nodeId() && now.nodeId() != node.nodeId();
+        return !isLeaving()
+                && lastLeader != null
+                && lastLeader.nodeId() == node.nodeId()
+                && now.nodeId() != node.nodeId();
     }
 
     /// Long enough for one heartbeat to the new controller, so that an election alone closes no client connection.
@@ -437,12 +454,10 @@ public final class ControllerSession {
     }
 
     private void sendAfter(long delayMs) {
-        cancelNext();
-        next = lane.after(delayMs, this::send);
+        exchange = new Exchange.Scheduled(lane.after(delayMs, this::send));
     }
 
-    private void cancelNext() {
-        if (next != null) next.cancel();
-        next = null;
+    private void cancelTimer() {
+        if (exchange instanceof Exchange.Scheduled(Lane.Timer timer)) timer.cancel();
     }
 }
