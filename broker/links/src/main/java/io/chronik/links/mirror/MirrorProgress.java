@@ -45,12 +45,6 @@ public record MirrorProgress(
                 .toList();
     }
 
-    /// The offsets that the source has and that are not committed here, or -1 if that is unknown.
-    public long lag() {
-        if (sourceHighWatermark < 0) return -1;
-        return Math.max(0, sourceHighWatermark - Math.max(committedOffset, sourceStartOffset));
-    }
-
     /// Whether the mirror has committed exactly what the source had at its last response.
     public boolean isCaughtUp() {
         return verified && committedOffset == sourceHighWatermark && startOffset >= sourceStartOffset;

@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// [#problem()] run on the partition's lane.
 ///
 /// ```
-///   CHECKING ──same last batch──▶ COPYING ──a gap in an open transaction──▶ SEARCHING ──▶ COPYING
-///      │   ◀──an interruption,─────┤
-///      │      or a new epoch       └──out of range──▶ LISTING ──truncated or expired──▶ STOPPED
-///      └──another last batch──▶ STOPPED
+///   Unchecked ──▶ Checking ──same last batch──▶ Copying ──a gap in an open transaction──▶ Searching ──▶ Copying
+///     ▲    ▲         └──another last batch──▶ Stopped
+///     │    └──an interruption, or a new epoch── Checking, Copying, Searching
+///     └──in range── Listing ◀──out of range──── Checking, Copying, Searching
+///                      ├──expired──▶ Stopped
+///                      └──the source ends below the mirror──▶ SourceShort ──for 3 s──▶ Stopped
 /// ```
 ///
 /// ## Invariants
@@ -43,16 +45,13 @@ public final class PartitionMirror {
     private static final long STORAGE_RETRY_MS = 1_000;
     private static final long COMMIT_WAIT_MS = 5;
     private static final String REPARTITION_SUFFIX = "-repartition";
-    private static final long NEVER = Long.MIN_VALUE;
 
     private final Partition partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
     private final MirrorWriter writer;
     private final MissingMarkers markers = new MissingMarkers();
-    private @Nullable SourceScan scan;
-    private @Nullable MirrorFailure failure;
-    private boolean needsOffsets;
+    private volatile State state = new State.Unchecked();
     private long fetchOffset = -1;
 
     /// The highest leader epoch in a batch of the source so far.
@@ -61,15 +60,29 @@ public final class PartitionMirror {
     /// Whether the source has served a fetch at the mirror's end.
     private boolean attached;
 
-    private long shortSinceMs = NEVER;
     private int corruptResponses;
-    private long withheldSinceMs = NEVER;
+    private @Nullable Long withheldSinceMs;
     private volatile Source source = new Source(-1, -1);
     private volatile long lastTimestampMs = -1;
-    private volatile boolean verified;
     private volatile @Nullable String readProblem;
 
     private record Source(long startOffset, long highWatermark) {}
+
+    private sealed interface State {
+        record Unchecked() implements State {}
+
+        /// Checking with an [EndCheck], or Searching with a [MissingMarkers.Search].
+        record Scanning(SourceScan scan) implements State {}
+
+        record Copying() implements State {}
+
+        record Listing() implements State {}
+
+        /// Like `Listing`, to which an interruption returns it.
+        record SourceShort(long sinceMs) implements State {}
+
+        record Stopped(MirrorFailure failure) implements State {}
+    }
 
     /// `sourceTopicId` is the id that the topic had at the source when the mirror was created, or zero if it had
     /// none.
@@ -83,22 +96,28 @@ public final class PartitionMirror {
     /// The first step, and the one after a [MirrorStep.Wait].
     public MirrorStep next() {
         if (!partition.mirrorsIn(leaderEpoch)) return new MirrorStep.Ended();
-        if (failure != null) return new MirrorStep.Stopped(failure);
-        if (needsOffsets) return new MirrorStep.ListOffsets();
-        if (!verified && scan == null) scan = new EndCheck(log());
-        if (scan != null) {
-            Optional<Long> offset = scan.nextOffset(source.startOffset);
-            if (offset.isPresent()) return fetch(offset.get());
-            scan = null;
-            verified = true;
-        }
+        return switch (state) {
+            case State.Unchecked() -> enter(new State.Scanning(new EndCheck(log())));
+            case State.Scanning(SourceScan scan) ->
+                scan.nextOffset(source.startOffset).map(this::fetch).orElseGet(() -> enter(new State.Copying()));
+            case State.Copying() -> fetchAtEnd();
+            case State.Listing _, State.SourceShort _ -> new MirrorStep.ListOffsets();
+            case State.Stopped(MirrorFailure failure) -> new MirrorStep.Stopped(failure);
+        };
+    }
+
+    private MirrorStep enter(State changed) {
+        state = changed;
+        return next();
+    }
+
+    private MirrorStep fetchAtEnd() {
         if (!writer.hasRoom()) return new MirrorStep.Wait(COMMIT_WAIT_MS);
         long endOffset = log().endOffset();
         return fetch(mayStartAnywhere() ? Math.max(endOffset, source.startOffset) : endOffset);
     }
 
     private MirrorStep fetch(long offset) {
-
         fetchOffset = offset;
         return new MirrorStep.Fetch(offset);
     }
@@ -121,7 +140,8 @@ public final class PartitionMirror {
     // ---- Responses ----
 
     public MirrorStep onFetched(SourceFetch fetched) {
-        if (!isRunning() || needsOffsets || fetched.fetchOffset() != fetchOffset) return next();
+        boolean fetches = state instanceof State.Scanning || state instanceof State.Copying;
+        if (!isRunning() || !fetches || fetched.fetchOffset() != fetchOffset) return next();
         source = new Source(Math.max(source.startOffset, fetched.logStartOffset()), fetched.highWatermark());
         if (fetched.highWatermark() < log().endOffset()) return onOutOfRange();
         Optional<MirrorFailure> problem;
@@ -144,7 +164,9 @@ public final class PartitionMirror {
             Optional<MirrorFailure> problem = SourceBatches.findProblem(records, fetchOffset);
             // Old records may precede the first batch that was copied, and are no evidence of anything.
             boolean isOld = problem.isPresent() && problem.get().cause() == MirrorFailure.Cause.OLD_FORMAT;
-            return isOld && scan != null ? scan.onRead(complete, Long.MAX_VALUE, log()) : problem;
+            return isOld && state instanceof State.Scanning(SourceScan scan)
+                    ? scan.onRead(complete, Long.MAX_VALUE, log())
+                    : problem;
         }
         ByteBuffer batches = SourceBatches.from(complete, fetchOffset);
         long endOffset = batches.hasRemaining()
@@ -152,7 +174,7 @@ public final class PartitionMirror {
                 : fetchOffset;
         int knownEpoch = sourceEpoch;
         sourceEpoch = Math.max(sourceEpoch, SourceBatches.lastEpoch(batches));
-        if (scan != null) {
+        if (state instanceof State.Scanning(SourceScan scan)) {
             noteLastTimestamp(batches);
             return scan.onRead(batches, endOffset, log());
         }
@@ -161,7 +183,7 @@ public final class PartitionMirror {
             return Optional.empty();
         boolean hasCopied = log().startOffset() < log().endOffset();
         if (hasCopied && batches.hasRemaining() && BatchHeader.leaderEpoch(batches, 0) > knownEpoch) {
-            verified = false;
+            state = new State.Unchecked();
             return Optional.empty();
         }
         return copy(batches, endOffset);
@@ -170,9 +192,9 @@ public final class PartitionMirror {
     /// Reports a source that keeps returning no records below its end.
     private @Nullable String withheld(SourceFetch fetched) {
         long nowMs = partition.lane().nowMs();
-        if (fetched.records().sizeInBytes() > 0 || fetched.highWatermark() <= fetchOffset) withheldSinceMs = NEVER;
-        else if (withheldSinceMs == NEVER && fetched.exhaustive()) withheldSinceMs = nowMs;
-        if (withheldSinceMs == NEVER || nowMs - withheldSinceMs < WITHHELD_REPORT_MS) return null;
+        if (fetched.records().sizeInBytes() > 0 || fetched.highWatermark() <= fetchOffset) withheldSinceMs = null;
+        else if (withheldSinceMs == null && fetched.exhaustive()) withheldSinceMs = nowMs;
+        if (withheldSinceMs == null || nowMs - withheldSinceMs < WITHHELD_REPORT_MS) return null;
         return "the source returns no records from offset " + fetchOffset + " on, although its log goes on; check its"
                 + " tiered storage, or produce a record there if compaction has removed the end of the log";
     }
@@ -184,8 +206,11 @@ public final class PartitionMirror {
         }
         Optional<MirrorFailure> problem = Optional.empty();
         if (endOffset > log().endOffset()) {
-            scan = markers.searchBefore(batches, endOffset, log()).orElse(null);
-            if (scan != null) return problem;
+            Optional<MissingMarkers.Search> search = markers.searchBefore(batches, endOffset, log());
+            if (search.isPresent()) {
+                state = new State.Scanning(search.get());
+                return problem;
+            }
             problem = writer.write(batches, endOffset, markers);
             noteLastTimestamp(batches);
         }
@@ -224,7 +249,7 @@ public final class PartitionMirror {
             if (isCopied && BatchHeader.maxTimestamp(batches, at) >= 0)
                 timestampMs = BatchHeader.maxTimestamp(batches, at);
         }
-        if (scan == null || lastTimestampMs < 0) lastTimestampMs = timestampMs;
+        if (state instanceof State.Copying || lastTimestampMs < 0) lastTimestampMs = timestampMs;
     }
 
     private MirrorStep onProblem(MirrorFailure problem) {
@@ -236,8 +261,7 @@ public final class PartitionMirror {
 
     /// The source has responded with OFFSET_OUT_OF_RANGE, which does not say on which side.
     public MirrorStep onOutOfRange() {
-        needsOffsets = true;
-        return onInterrupted();
+        return state instanceof State.Stopped ? next() : enter(new State.Listing());
     }
 
     /// The response to a [MirrorStep.ListOffsets].
@@ -248,13 +272,13 @@ public final class PartitionMirror {
         long endOffset = log().endOffset();
         if (highWatermark < endOffset) {
             long nowMs = partition.lane().nowMs();
-            if (shortSinceMs == NEVER) shortSinceMs = nowMs;
-            return nowMs - shortSinceMs < TRUNCATION_CONFIRMED_MS
+            long sinceMs = state instanceof State.SourceShort shorter ? shorter.sinceMs() : nowMs;
+            state = new State.SourceShort(sinceMs);
+            return nowMs - sinceMs < TRUNCATION_CONFIRMED_MS
                     ? new MirrorStep.Wait(RETRY_MS)
                     : stop(MirrorFailure.truncated(highWatermark, endOffset));
         }
-        shortSinceMs = NEVER;
-        needsOffsets = false;
+        state = new State.Unchecked();
         if (logStartOffset > endOffset && !mayStartAnywhere()) {
             return stop(MirrorFailure.expired(endOffset, logStartOffset));
         }
@@ -263,10 +287,11 @@ public final class PartitionMirror {
 
     /// A request has failed, or the source's leader has changed. The caller backs off before the next step.
     public MirrorStep onInterrupted() {
-        verified = false;
-        scan = null;
-        shortSinceMs = NEVER;
-        return next();
+        return switch (state) {
+            case State.Unchecked _, State.Scanning _, State.Copying _ -> enter(new State.Unchecked());
+            case State.Listing _, State.SourceShort _ -> enter(new State.Listing());
+            case State.Stopped _ -> next();
+        };
     }
 
     /// The source's metadata has `current` as the id of the topic's name.
@@ -277,13 +302,11 @@ public final class PartitionMirror {
     }
 
     private MirrorStep stop(MirrorFailure cause) {
-        failure = cause;
-        verified = false;
-        return next();
+        return enter(new State.Stopped(cause));
     }
 
     private boolean isRunning() {
-        return failure == null && partition.mirrorsIn(leaderEpoch);
+        return !(state instanceof State.Stopped) && partition.mirrorsIn(leaderEpoch);
     }
 
     private LogView log() {
@@ -304,8 +327,12 @@ public final class PartitionMirror {
                 seen.highWatermark,
                 lastTimestampMs,
                 writer.copiedBytes(),
-                verified,
+                isVerified(state),
                 MirrorProgress.openIn(view.log()));
+    }
+
+    private static boolean isVerified(State state) {
+        return state instanceof State.Copying || state instanceof State.Scanning(MissingMarkers.Search _);
     }
 
     /// A fault, such as a full disk, after which the mirror keeps retrying. Any thread.
