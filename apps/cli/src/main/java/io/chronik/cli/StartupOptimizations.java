@@ -68,7 +68,7 @@ final class StartupOptimizations {
     /// ignores all calls. It is the only write to a private field of the JDK (`docs/design/runtime.md`), and
     /// needs the launcher to open the package.
     @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock under which the JDK sets that field.
-    private static void withoutJmx() {
+    static void withoutJmx() {
         try {
             Field server = ManagementFactory.class.getDeclaredField("platformMBeanServer");
             if (!server.trySetAccessible()) return;

@@ -92,7 +92,7 @@ final class ShareHeartbeats {
             GroupCoordinator library, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request) {
         if (leavesOrIsInvalid(request)) return library.shareGroupHeartbeat(context, request);
         Target target = new Target(
-                LibraryOffsets.runtime(library),
+                CoordinatorInternals.runtime(library),
                 new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, library.partitionFor(request.groupId())));
         return beat(target, context, request, request.memberEpoch() == 0)
                 .thenCompose(first -> first.creation() == null
@@ -150,7 +150,7 @@ final class ShareHeartbeats {
     /// Reports the member's subscription to the [StartOffsets], and returns whether one of its topics is missing.
     /// Call it after the heartbeat is decided, and before its records are applied.
     private boolean noteSubscription(GroupCoordinatorShard shard, ShareGroupHeartbeatRequestData request) {
-        GroupMetadataManager groups = LibraryOffsets.field(shard, "groupMetadataManager");
+        GroupMetadataManager groups = CoordinatorInternals.groups(shard);
         Map<String, ShareGroupMember> members = membersOf(groups, request.groupId());
         Collection<String> topics = request.subscribedTopicNames();
         if (topics == null)

@@ -125,7 +125,7 @@ public final class StreamsGroups {
                         throw new InvalidRequestException("The group id and the member id must not be empty.");
                     RequestTexts.check(request);
                     int sizeBytes = request.topologyDescription().size(new ObjectSerializationCache(), (short) 0);
-                    return LibraryOffsets.runtime(shards.library())
+                    return CoordinatorInternals.runtime(shards.library())
                             .scheduleReadOperation(
                                     "check-topology-description",
                                     partitionOf(shards, request.groupId()),
@@ -152,7 +152,7 @@ public final class StreamsGroups {
                 .description(
                         groupId,
                         description.length,
-                        () -> LibraryOffsets.runtime(shards.library())
+                        () -> CoordinatorInternals.runtime(shards.library())
                                 .<Void>scheduleWriteOperation(
                                         "store-topology-description", partitionOf(shards, groupId), shard -> {
                                             StreamsTopology topology =
@@ -167,7 +167,7 @@ public final class StreamsGroups {
             GroupCoordinatorShard shard, StreamsGroupTopologyDescriptionUpdateRequestData request, long offset) {
         shard.validateStreamsGroupTopologyDescriptionUpdate(
                 request.groupId(), request.memberId(), request.topologyEpoch(), offset);
-        GroupMetadataManager state = LibraryOffsets.field(shard, "groupMetadataManager");
+        GroupMetadataManager state = CoordinatorInternals.groups(shard);
         return ((StreamsGroup) state.group(request.groupId(), offset))
                 .topology()
                 .orElseThrow(Errors.GROUP_ID_NOT_FOUND::exception);

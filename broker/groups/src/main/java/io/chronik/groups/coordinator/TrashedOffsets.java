@@ -78,7 +78,7 @@ final class TrashedOffsets {
             library.onMetadataUpdate(step.delta(), step.image());
             return;
         }
-        var runtime = LibraryOffsets.runtime(library);
+        var runtime = CoordinatorInternals.runtime(library);
         runtime.onMetadataUpdate(
                 new KRaftCoordinatorMetadataDelta(step.delta()), new KRaftCoordinatorMetadataImage(step.image()));
         moveAll(); // For a partition that has missed the move.
@@ -142,7 +142,7 @@ final class TrashedOffsets {
     private void dropFromShareGroups(Set<Uuid> topicIds) {
         if (topicIds.isEmpty()) return;
         try {
-            var _ = LibraryOffsets.runtime(library)
+            var _ = CoordinatorInternals.runtime(library)
                     .scheduleWriteAllOperation(
                             "drop-share-topics", shard -> shard.maybeCleanupShareGroupState(topicIds));
         } catch (NotCoordinatorException shutDown) {
@@ -152,7 +152,7 @@ final class TrashedOffsets {
 
     private synchronized void moveAll() {
         try {
-            for (TopicPartition loaded : LibraryOffsets.runtime(library).activeCoordinators()) {
+            for (TopicPartition loaded : CoordinatorInternals.runtime(library).activeCoordinators()) {
                 var _ = move(loaded.partition());
             }
         } catch (NotCoordinatorException shutDown) {
@@ -170,7 +170,7 @@ final class TrashedOffsets {
 
     private CompletableFuture<Void> move(int partition) {
         ClusterImage followed = image;
-        CompletableFuture<Void> committed = LibraryOffsets.runtime(library)
+        CompletableFuture<Void> committed = CoordinatorInternals.runtime(library)
                 .scheduleWriteOperation(
                         "follow-trash",
                         new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition),
@@ -189,12 +189,12 @@ final class TrashedOffsets {
             GroupCoordinatorShard shard, ClusterImage followed, List<OffsetMoves.Deferred> before) {
         long nowMs = time.milliseconds();
         Map<String, OffsetMoves> groups = new LinkedHashMap<>();
-        LibraryOffsets.of(shard)
+        CoordinatorInternals.offsets(shard)
                 .forEach((group, offsets) -> groups.put(group, new OffsetMoves(group, offsets, followed, nowMs)));
         Function<String, OffsetMoves> ofGroup =
                 group -> groups.computeIfAbsent(group, _ -> new OffsetMoves(group, Map.of(), followed, nowMs));
         List<OffsetMoves.Deferred> stale = new ArrayList<>();
-        for (var transaction : LibraryOffsets.pendingIn(shard))
+        for (var transaction : CoordinatorInternals.pendingOffsets(shard))
             transaction.forEach(
                     (group, pending) -> stale.addAll(ofGroup.apply(group).defer(pending)));
         before.forEach(former -> ofGroup.apply(former.group()).dropIfPurged(former));

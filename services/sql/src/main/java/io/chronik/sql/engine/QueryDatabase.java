@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import org.duckdb.ChronikDriverGaps;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 import org.duckdb.DuckDBPreparedStatement;
@@ -125,7 +126,7 @@ public final class QueryDatabase implements AutoCloseable {
     /// Makes the running statement fail. A statement that starts later is not affected.
     void interrupt() {
         try {
-            DriverGaps.interrupt(connection);
+            ChronikDriverGaps.interrupt(connection);
         } catch (SQLException _) {
             // The database is closed.
         }

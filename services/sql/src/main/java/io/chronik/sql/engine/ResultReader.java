@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.duckdb.ChronikDriverGaps;
 import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBDataChunkReader;
 import org.duckdb.DuckDBReadableVector;
@@ -111,7 +112,7 @@ final class ResultReader {
                         statement("SELECT " + cells + " FROM ", limit()),
                         query.parameters().values());
                 DuckDBChunkedResult result = statement.query()) {
-            while (count <= maxRows && DriverGaps.nextChunk(result)) {
+            while (count <= maxRows && ChronikDriverGaps.nextChunk(result)) {
                 DuckDBDataChunkReader chunk = result.chunk();
                 List<DuckDBReadableVector> vectors = IntStream.range(0, columns.size())
                         .mapToObj(chunk::vector)

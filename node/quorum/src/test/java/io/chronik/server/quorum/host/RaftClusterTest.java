@@ -68,6 +68,19 @@ class RaftClusterTest {
         }
     }
 
+    /// The contract of `ChronikRaftClients` with Kafka, whose client has no public way to tell this on a follower.
+    @Test
+    void everyMemberKnowsTheVotersInItsLog() {
+        try (RaftCluster cluster = RaftCluster.of(root, 3)) {
+            for (Member member : cluster.members()) {
+                await().atMost(SOON).untilAsserted(() -> {
+                    assertThat(member.host.position().voters()).containsExactlyInAnyOrder(1, 2, 3);
+                    assertThat(member.host.position().votes()).isTrue();
+                });
+            }
+        }
+    }
+
     @Test
     void whoDoesNotLeadRefusesProposals() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {

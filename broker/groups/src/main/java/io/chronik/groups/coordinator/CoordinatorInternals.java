@@ -8,29 +8,34 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
+import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 import org.apache.kafka.coordinator.group.OffsetMetadataManager;
 
-/// Reaches the committed offsets inside Kafka's group coordinator. Its API can neither tell which topic id an offset
-/// belongs to nor write an offset of a group that has members, so this reads five private fields.
-/// `TrashedOffsetsTest` fails if a new version of the library renames one.
-final class LibraryOffsets {
-    private LibraryOffsets() {}
+/// Reads private fields of Kafka's group coordinator. Its API can neither tell which topic id an offset belongs to,
+/// write an offset of a group that has members, nor run another operation on a shard. `CoordinatorInternalsTest` fails
+/// if a new version of the library changes one of the fields. Use a shard's state within an operation only.
+final class CoordinatorInternals {
+    private CoordinatorInternals() {}
 
     /// Runs the operations of `library`.
     static CoordinatorRuntime<GroupCoordinatorShard, CoordinatorRecord> runtime(GroupCoordinator library) {
         return field(library, "runtime");
     }
 
-    /// The shard's latest offsets by group, topic name and partition. Read them within an operation only.
-    static Map<String, Map<String, Map<Integer, OffsetAndMetadata>>> of(GroupCoordinatorShard shard) {
+    static GroupMetadataManager groups(GroupCoordinatorShard shard) {
+        return field(shard, "groupMetadataManager");
+    }
+
+    /// The shard's latest offsets by group, topic name and partition.
+    static Map<String, Map<String, Map<Integer, OffsetAndMetadata>>> offsets(GroupCoordinatorShard shard) {
         OffsetMetadataManager manager = field(shard, "offsetMetadataManager");
         Object offsets = field(manager, "offsets");
         return field(offsets, "offsetsByGroup");
     }
 
     /// The same for the offsets of each open transaction.
-    static List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingIn(GroupCoordinatorShard shard) {
+    static List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingOffsets(GroupCoordinatorShard shard) {
         OffsetMetadataManager manager = field(shard, "offsetMetadataManager");
         Map<Long, Object> byProducer = field(manager, "pendingTransactionalOffsets");
         List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pending = new ArrayList<>();
@@ -39,7 +44,7 @@ final class LibraryOffsets {
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The callers know the fields' types.
-    static <T> T field(Object owner, String name) {
+    private static <T> T field(Object owner, String name) {
         try {
             Field field = owner.getClass().getDeclaredField(name);
             field.setAccessible(true);
