@@ -8,33 +8,23 @@ import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.FetchedBatches;
-import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
-import io.chronik.log.cleaner.Compaction;
-import io.chronik.log.cleaner.ExpiredRecords;
-import io.chronik.log.cleaner.LocalRetention;
-import io.chronik.log.cleaner.RetentionReach;
-import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
 import io.chronik.log.producer.CoordinatorAppend;
-import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
-import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.recovery.LogRecovery.Recovered;
-import io.chronik.log.repair.LogPrefix;
-import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
@@ -43,13 +33,11 @@ import io.chronik.log.segment.Segment;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,14 +46,12 @@ import org.slf4j.LoggerFactory;
 /// lane owns it, and other threads see the [LogState] that it publishes after each change. An idle log has no open
 /// files.
 ///
-/// [LogExtent] holds the offsets and epochs, [LogSegments] the files, [ProducerStates] the producers,
-/// [SyncProgress] the durable end, and [CheckpointSchedule] the recovery point. This class orders their steps so
-/// that a crash at any point is safe:
+/// It appends, makes durable, truncates and publishes. [LogExtent] holds the offsets and epochs, [LogSegments] the
+/// files, [ProducerStates] the producers, [SyncProgress] the durable end, and [CheckpointSchedule] the recovery point.
+/// The parts, such as [LogRetention], share those. This class orders its steps so that a crash at any point is safe:
 ///
 /// - An append is validated before anything changes, and is published only after its write has succeeded.
 /// - A checkpoint is written only after all data in it is durable.
-/// - Retention makes the new start offset durable before it deletes a file, and deletes a segment only after a
-///   snapshot covers its producers.
 /// - A truncation invalidates the commit journal's records and the checkpoints before it changes a segment.
 ///
 /// A failed append can be retried. A failed truncation or compaction swap leaves the files in an unknown state, so
@@ -73,21 +59,21 @@ import org.slf4j.LoggerFactory;
 final class SegmentedLog implements PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
-    private final LogContext context;
-    private final LogSegments segments;
-    private final ProducerStates producers;
-    private final SyncProgress synced;
-    private final CheckpointSchedule checkpoints;
-    private final CompactionDriver compaction;
-    private final RepairDriver repair;
+    final LogContext context;
+    final LogSegments segments;
+    final LogExtent extent;
+    final ProducerStates producers;
+    final SyncProgress synced;
+    final CheckpointSchedule checkpoints;
+
+    private final LogRetention retention;
+    private final LogCompaction compaction;
+    private final DamageRepair repair;
+    private final LogMirror mirror;
+    private final LogTiering tiering;
     private final Consumer<PartitionLog> onClosed;
-    private final LogExtent extent;
-    private final long missedProducersEndOffset;
-    private final Optional<DamagedRange> unconfirmed;
     private final Supplier<LogState> latest;
     private LogSettings settings;
-    private boolean mirror;
-    private @Nullable Uploaded uploaded;
     private boolean endsAfterGap;
     private long writtenBytes;
     private long lastAppendMs;
@@ -105,8 +91,6 @@ final class SegmentedLog implements PartitionLog {
         this.extent = new LogExtent(
                 OffsetCheckpoints.of(context.files()), recovered.start(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
-        this.missedProducersEndOffset = recovered.missedEndOffset();
-        this.unconfirmed = recovered.unconfirmed();
         this.synced = new SyncProgress(context, segments.last(), extent.end());
         this.checkpoints = new CheckpointSchedule(
                 new CheckpointWriter(
@@ -115,10 +99,12 @@ final class SegmentedLog implements PartitionLog {
                         context.services().background()),
                 context.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
-        this.compaction =
-                new CompactionDriver(context, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
-        this.repair = new RepairDriver(context, segments, synced, checkpoints, extent, producers);
-        forgetMissedProducers();
+        this.retention = new LogRetention(this);
+        this.compaction = new LogCompaction(this, recovered.cleanEndOffset());
+        this.repair = new DamageRepair(this, recovered.unconfirmed());
+        this.mirror = new LogMirror(this);
+        this.tiering = new LogTiering(this, recovered.missedEndOffset());
+        repair.forgetMissedProducers();
         this.latest = this::view;
         this.view = state();
     }
@@ -133,12 +119,41 @@ final class SegmentedLog implements PartitionLog {
         return view;
     }
 
-    private void publish() {
+    @Override
+    public LogRetention retention() {
+        return retention;
+    }
+
+    @Override
+    public LogCompaction compaction() {
+        return compaction;
+    }
+
+    @Override
+    public DamageRepair repair() {
+        return repair;
+    }
+
+    @Override
+    public LogMirror mirror() {
+        return mirror;
+    }
+
+    @Override
+    public LogTiering tiering() {
+        return tiering;
+    }
+
+    LogSettings settings() {
+        return settings;
+    }
+
+    void publish() {
         view = state();
         countIndex();
     }
 
-    private void countIndex() {
+    void countIndex() {
         if (indexMemory != null) indexMemory.onChanged(segments.last());
     }
 
@@ -181,7 +196,7 @@ final class SegmentedLog implements PartitionLog {
         return append(decision, leaderEpoch, nowMs);
     }
 
-    private AppendResult append(AppendDecision decision, int leaderEpoch, long nowMs) {
+    AppendResult append(AppendDecision decision, int leaderEpoch, long nowMs) {
         return switch (decision) {
             case AppendDecision.Skip(AppendResult answer) -> answer;
             case AppendDecision.Write(ByteBuffer batches, long logAppendTimeMs, TimeSpan times) -> {
@@ -225,6 +240,12 @@ final class SegmentedLog implements PartitionLog {
         return producers.lastStableOffset(extent.start(), belowUnseen(highWatermark));
     }
 
+    /// Until their repair, neither the age nor the producers of unseen batches are known.
+    long belowUnseen(long offset) {
+        Optional<DamagedRange> unseen = view.awaitedUnseen();
+        return unseen.isEmpty() ? offset : Math.min(offset, unseen.get().fromOffset());
+    }
+
     @Override
     public FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {
         checkWritable();
@@ -243,50 +264,21 @@ final class SegmentedLog implements PartitionLog {
         return new FollowerAppend.Appended(extent.end());
     }
 
-    @Override
-    public FollowerAppend appendMirrored(ByteBuffer batches, long endOffset, int leaderEpoch, long nowMs) {
-        Optional<String> wrong = MirrorAppend.findProblem(batches, extent.end());
-        if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
-        mirrorAppend(leaderEpoch, nowMs).run(batches, endOffset);
-        return new FollowerAppend.Appended(extent.end());
-    }
-
-    @Override
-    public void abortInGap(long producerId, int leaderEpoch, long nowMs) {
-        mirrorAppend(leaderEpoch, nowMs).abort(producerId, RecordBatch.NO_TIMESTAMP);
-    }
-
-    @Override
-    public void abortMirroredTransactions(int leaderEpoch, long nowMs) {
-        for (long producerId : producers.mirroredInTransaction()) {
-            mirrorAppend(leaderEpoch, nowMs).abort(producerId, nowMs);
-            LOG.atWarn()
-                    .addKeyValue("partition", id())
-                    .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
-                    .log("aborted a transaction that was open at the source when its mirror was promoted");
-        }
-    }
-
-    private MirrorAppend mirrorAppend(int leaderEpoch, long nowMs) {
-        checkWritableAsLeader();
-        return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> write(batches, null, nowMs));
-    }
-
     /// Without the unseen batches, a retry could be written twice, or a marker could miss its transaction.
-    private void checkWritableAsLeader() {
+    void checkWritableAsLeader() {
         checkWritable();
         Optional<DamagedRange> unseen = view.awaitedUnseen();
         if (unseen.isPresent())
             throw LogFailure.of("appends wait for a repair", context.damage().failure(unseen.get()));
     }
 
-    private void checkWritable() {
+    void checkWritable() {
         Throwable cause = failed == null ? context.services().failure().get() : failed;
         if (cause != null) throw new LogFailure(id() + " accepts no more appends after a failure", cause, false);
     }
 
     /// Writes complete batches with assigned offsets. Either all of them become visible or none.
-    private void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
+    void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
         long baseOffset = extent.end();
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
@@ -305,6 +297,14 @@ final class SegmentedLog implements PartitionLog {
                     new TimeOrder.Zone(baseOffset, extent.end(), batches.remaining(), times), extent.start());
         writtenBytes += batches.remaining();
         lastAppendMs = nowMs;
+        publish();
+    }
+
+    @Override
+    public void roll() {
+        Segment last = segments.last();
+        if (failed != null || last == null || last.isEmpty() || !last.isOpen()) return;
+        segments.roll();
         publish();
     }
 
@@ -353,13 +353,18 @@ final class SegmentedLog implements PartitionLog {
         if (checkpoints.isDue(writtenBytes, lastAppendMs)) requestCheckpoint();
     }
 
-    private void requestCheckpoint() {
+    /// Blocks, unless the log is durable already.
+    void makeDurable() {
+        if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
+    }
+
+    void requestCheckpoint() {
         if (!checkpoints.canTake(extent.end())) return;
         checkpoints.take(image(), writtenBytes, lastAppendMs);
         checkpoints.onDurable(synced.endOffset());
     }
 
-    private CheckpointWriter.Image image() {
+    CheckpointWriter.Image image() {
         ProducerSnapshot known = producers.snapshot(extent.end());
         return CheckpointWriter.Image.of(extent.start(), known, segments.all(), view.damage(), extent.epochs());
     }
@@ -375,52 +380,6 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public void setMirror(boolean isMirror) {
-        mirror = isMirror;
-        closeDeletedMirroredTransactions();
-    }
-
-    /// Not in a mirror, whose next abort marker must also cover what a replica with a lower start offset still has.
-    private void closeDeletedMirroredTransactions() {
-        if (!mirror) producers.closeMirroredBelow(extent.start());
-    }
-
-    @Override
-    public void setUploaded(@Nullable Uploaded changed) {
-        uploaded = changed;
-    }
-
-    @Override
-    public boolean isTieringEnabled() {
-        return settings.tiering().enabled();
-    }
-
-    @Override
-    public void abortCutTransactions(List<CutTransaction> open, long fromOffset, int leaderEpoch, long nowMs) {
-        checkWritable();
-        try {
-            HeaderReplay replay = new HeaderReplay(segments.all(), context.files());
-            for (ByteBuffer marker : CutTransactions.markers(open, replay, fromOffset, nowMs)) {
-                var _ = append(AppendDecision.Write.marker(marker), leaderEpoch, nowMs);
-            }
-        } catch (IOException | LogDamaged e) {
-            throw LogFailure.of("search for transaction markers in " + id(), e);
-        }
-    }
-
-    @Override
-    public long missedProducersEndOffset() {
-        return missedProducersEndOffset;
-    }
-
-    @Override
-    public void doubtUnconfirmedEnd() {
-        if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != extent.end()) return;
-        context.damage().report(unconfirmed.get());
-        context.damage().afterProducerReplay(0);
-    }
-
-    @Override
     public void confirmEnd() {
         if (!endsAfterGap || failed != null || synced.endOffset() < extent.end()) return;
         endsAfterGap = false;
@@ -432,34 +391,11 @@ final class SegmentedLog implements PartitionLog {
         }
     }
 
-    @Override
-    public ProducerSnapshot producersAtStart() {
-        return producers.before(extent.start());
-    }
-
-    @Override
-    public void adoptProducers(ProducerSnapshot snapshot) {
-        Invariant.check(producers.isEmpty() && snapshot.offset() == extent.end(), "producers must fit an empty log");
-        producers.adopt(snapshot);
-        writeStartSnapshot(snapshot);
-        requestCheckpoint();
-    }
-
-    @Override
-    public boolean isCompacted() {
-        return settings.compaction().enabled();
-    }
-
-    // ---- Retention ----
+    // ---- Truncation ----
 
     @Override
     public LogStart start() {
         return extent.logStart();
-    }
-
-    @Override
-    public long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs) {
-        return new ExpiredRecords(view.from(fromOffset), settings, lags, nowMs).endOffset(toOffset);
     }
 
     @Override
@@ -468,11 +404,11 @@ final class SegmentedLog implements PartitionLog {
         extent.confirm(newStartOffset);
     }
 
-    private void advanceStart(LogStart next) {
+    void advanceStart(LogStart next) {
         long newStartOffset = next.offset();
         if (newStartOffset <= extent.start()) return;
         Invariant.check(newStartOffset <= extent.end(), "start %d above the end %d", newStartOffset, extent.end());
-        keepProducersBelow(newStartOffset);
+        tiering.keepProducersBelow(newStartOffset);
         try {
             extent.startAt(next);
         } catch (IOException e) {
@@ -480,245 +416,15 @@ final class SegmentedLog implements PartitionLog {
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
         context.damage().forgetBelow(newStartOffset);
-        forgetMissedProducers();
+        repair.forgetMissedProducers();
         checkpoints.onStale();
-        closeDeletedMirroredTransactions();
+        mirror.closeDeletedTransactions();
         publish();
     }
 
-    @Override
-    public long deleteOldSegments(long highWatermark, long nowMs) {
-        segments.rollWhenOld(settings, nowMs);
-        countIndex();
-        requestCheckpoint();
-        // A segment may be deleted only after a snapshot covers its producer state.
-        long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
-        long freed = removeOldest(retention().deletable(segments.all(), extent.start(), belowUnseen(removable), nowMs));
-        storeConfirmation();
-        producers.expire(nowMs - context.services().options().producerIdExpirationMs());
-        if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
-            onSynced(synced.syncNow(view));
-        }
-        return freed;
-    }
-
-    @Override
-    public RetentionReach retentionReach(long highWatermark, long nowMs) {
-        return retention().reach(segments.all(), extent.start(), belowUnseen(highWatermark), nowMs);
-    }
-
-    /// Until their repair, neither the age nor the producers of unseen batches are known.
-    private long belowUnseen(long offset) {
-        Optional<DamagedRange> unseen = view.awaitedUnseen();
-        return unseen.isEmpty() ? offset : Math.min(offset, unseen.get().fromOffset());
-    }
-
-    private void storeConfirmation() {
+    void storeConfirmation() {
         context.attempt("could not store that a deletion is confirmed", extent::storeConfirmation);
     }
-
-    private LocalRetention retention() {
-        return mirror ? LocalRetention.NONE : new LocalRetention(settings.retention(), settings.tiering(), uploaded);
-    }
-
-    private long removeOldest(int count) {
-        if (count == 0) return 0;
-        List<Segment> removed = segments.all().subList(0, count);
-        if (count == segments.all().size()) segments.roll();
-        // Otherwise the start offset moves, which writes it.
-        if (removed.getLast().nextOffset() <= extent.start()) keepProducersBelow(extent.start());
-        // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
-        advanceStartPast(removed);
-        segments.dropOldest(count);
-        publish();
-        long freed = LogSegments.sizeOf(removed);
-        requestCheckpoint();
-        segments.deleteLater(removed);
-        LOG.atInfo()
-                .addKeyValue("partition", id())
-                .addKeyValue("segments", count)
-                .addKeyValue("bytes", freed)
-                .addKeyValue("startOffset", extent.start())
-                .log("old segments deleted");
-        return freed;
-    }
-
-    /// The batches below `startOffset` are no longer repaired, and are about to be deleted.
-    private void keepProducersBelow(long startOffset) {
-        if (uploaded != null && startOffset > 0) writeStartSnapshot(producers.before(startOffset));
-    }
-
-    /// A failure must not stop the deletion, which may be what frees a full disk.
-    private void writeStartSnapshot(ProducerSnapshot snapshot) {
-        try {
-            context.directory().create();
-            new StartSnapshot(context.files()).write(snapshot);
-            context.files().directory().sync();
-        } catch (IOException e) {
-            context.services().reportFsyncFailure(e);
-            LOG.atWarn()
-                    .addKeyValue("partition", id())
-                    .setCause(e)
-                    .log(
-                            "could not write the producer state; after a crash, a retry of an old batch may be written twice");
-        }
-    }
-
-    private void advanceStartPast(List<Segment> removed) {
-        LogStart unconfirmed = new LogStart(removed.getLast().nextOffset(), 0);
-        try {
-            advanceStart(unconfirmed);
-        } catch (LogFailure failure) {
-            if (!failure.diskFull()) throw failure;
-            // The disk is full, and only retention can free it. Deleting the indexes first makes room for the small
-            // checkpoint file.
-            segments.deleteIndexes(removed);
-            advanceStart(unconfirmed);
-        }
-    }
-
-    @Override
-    public Optional<Compaction> prepareCompaction(long highWatermark, long keptOffset, long nowMs) {
-        if (uploaded != null) return Optional.empty(); // Removing a tombstone would reveal older values.
-        if (repair.isRunning()) return Optional.empty();
-        long limitOffset = Math.min(lastStableOffset(highWatermark).offset(), keptOffset);
-        return compaction.prepare(settings, limitOffset, view, producers, nowMs);
-    }
-
-    @Override
-    public long compactionEndOffset(long highWatermark, long nowMs) {
-        if (uploaded != null || repair.isRunning()) return 0;
-        List<Segment> due = compaction.due(
-                compaction.policy(settings, lastStableOffset(highWatermark).offset(), view, nowMs));
-        return due.isEmpty() ? 0 : due.getLast().nextOffset();
-    }
-
-    @Override
-    public void roll() {
-        Segment last = segments.last();
-        if (failed != null || last == null || last.isEmpty() || !last.isOpen()) return;
-        segments.roll();
-        publish();
-    }
-
-    @Override
-    public long completeCompaction(Compaction done) {
-        try {
-            long savedBytes = compaction.complete(done, failed == null && !view.damaged(), extent.epochs());
-            if (failed == null) requestCheckpoint();
-            return savedBytes;
-        } catch (IOException e) {
-            throw broken("compaction of " + id(), e);
-        }
-    }
-
-    // ---- Repair ----
-
-    @Override
-    public void repairWith(Runnable listener) {
-        context.damage().repairWith(listener);
-    }
-
-    @Override
-    public void declareLostBelow(long endOffset, long nowMs) {
-        if (endOffset <= extent.end()) return;
-        segments.addLost(extent.end(), endOffset, nowMs);
-        context.damage().afterProducerReplay(0); // Recovery has not seen these batches either.
-        extent.skipTo(endOffset);
-        synced.restartAt(endOffset);
-        publish();
-        requestCheckpoint();
-    }
-
-    @Override
-    public boolean isBroken() {
-        return failed != null;
-    }
-
-    @Override
-    public void onNoIntactCopy(List<DamagedRange> ranges) {
-        context.damage().onNoIntactCopy(ranges);
-    }
-
-    @Override
-    public void healCheckpoints() {
-        if (failed != null || !context.damage().takeCheckpointCheck()) return;
-        if (repair.healCheckpoints(compaction.cleanEndOffset())) requestCheckpoint();
-        if (!new StartSnapshot(context.files()).covers(extent.start())) keepProducersBelow(extent.start());
-    }
-
-    @Override
-    public Optional<SegmentRepair> prepareRepair(DamagedRange range) {
-        checkWritable();
-        if (compaction.isBusy() || repair.isRunning() || !view.damage().contains(range)) return Optional.empty();
-        if (range.segmentBaseOffset() >= segments.sealedEndOffset(extent.end())) {
-            segments.roll();
-            publish();
-        }
-        return Optional.of(repair.prepare(view, range, settings));
-    }
-
-    @Override
-    public boolean completeRepair(SegmentRepair done, long nowMs) {
-        try {
-            boolean applies = repair.accept(done, compaction.cleanEndOffset(), nowMs) && failed == null;
-            if (applies) {
-                if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
-                repair.apply(done, image().checkpoint(), compaction.cleanEndOffset(), nowMs);
-                forgetMissedProducers();
-                closeDeletedMirroredTransactions();
-                publish();
-                requestCheckpoint();
-            }
-            return applies;
-        } catch (IOException e) {
-            throw broken("repair of " + id(), e);
-        }
-    }
-
-    private void forgetMissedProducers() {
-        long endOffset = context.damage().takeForgottenEndOffset();
-        if (endOffset == 0) return;
-        producers.onMissedBelow(endOffset);
-        keepProducersBelow(extent.start());
-    }
-
-    // ---- Restored records ----
-
-    @Override
-    public LogPrefix preparePrefix() {
-        return new LogPrefix(view, settings);
-    }
-
-    @Override
-    public boolean prepend(LogPrefix prefix, long lowestOffset) {
-        checkWritable();
-        long startOffset = Math.max(prefix.baseOffset(), lowestOffset);
-        try {
-            if (startOffset >= extent.start()
-                    || repair.isRunning()
-                    || compaction.isBusy()
-                    || view.damaged()
-                    || !prefix.fits(view)) return false;
-            if (synced.endOffset() < extent.end()) onSynced(synced.syncNow(view));
-            if (!new StartSnapshot(context.files()).covers(extent.start())) keepProducersBelow(extent.start());
-            repair.prepend(prefix, startOffset, () -> image().checkpoint());
-        } catch (IOException e) {
-            throw broken("adding restored records to " + id(), e);
-        }
-        compaction.onTruncated(startOffset);
-        producers.admitFormer();
-        publish();
-        requestCheckpoint();
-        return true;
-    }
-
-    @Override
-    public void setRestoredEnd(long endOffset) {
-        producers.setRestoredEnd(endOffset);
-    }
-
-    // ---- Truncation ----
 
     @Override
     public void truncateTo(long newEndOffset) {
@@ -729,7 +435,7 @@ final class SegmentedLog implements PartitionLog {
                 .addKeyValue("endOffset", extent.end())
                 .log("log truncated");
         try {
-            if (newEndOffset < extent.start()) new StartSnapshot(context.files()).delete();
+            if (newEndOffset < extent.start()) tiering.startSnapshot().delete();
             beforeTruncation();
             extent.onTruncated(segments.truncateTo(newEndOffset));
             afterTruncation();
@@ -749,9 +455,9 @@ final class SegmentedLog implements PartitionLog {
         context.damage().forgetFrom(extent.end());
         synced.onTruncated(extent.end());
         compaction.onTruncated(extent.end());
-        producers.onTruncated(extent.end(), new HeaderReplay(segments.all(), context.files()), lastAppendMs);
-        closeDeletedMirroredTransactions();
-        forgetMissedProducers();
+        producers.onTruncated(extent.end(), headers(), lastAppendMs);
+        mirror.closeDeletedTransactions();
+        repair.forgetMissedProducers();
         publish();
         requestCheckpoint();
     }
@@ -766,7 +472,7 @@ final class SegmentedLog implements PartitionLog {
                 .addKeyValue("toOffset", offset)
                 .log("log emptied; it restarts at a new offset");
         try {
-            new StartSnapshot(context.files()).delete();
+            tiering.startSnapshot().delete();
             beforeTruncation();
             // Written before the files are deleted, so that recovery treats everything below it as deleted.
             OffsetCheckpoints.of(context.files()).writeStart(start);
@@ -783,11 +489,31 @@ final class SegmentedLog implements PartitionLog {
         context.damage().forgetBelow(offset);
     }
 
+    HeaderReplay headers() {
+        return new HeaderReplay(segments.all(), context.files());
+    }
+
+    /// Whether a compaction or a repair has output files. They use the same names, as does a restored prefix.
+    boolean isRewriting() {
+        return compaction.isBusy() || repair.isRunning();
+    }
+
+    /// Keeps the commit journal and pending checkpoints from describing segments that are about to be replaced.
+    void beforeSwap() throws IOException {
+        synced.beforeSwap();
+        checkpoints.beforeSwap();
+    }
+
     /// Marks the log as failed, because the state of its files is unknown.
-    private LogFailure broken(String what, Exception cause) {
+    LogFailure broken(String what, Exception cause) {
         failed = cause;
         context.services().reportFsyncFailure(cause);
         return LogFailure.of(what, cause);
+    }
+
+    @Override
+    public boolean isBroken() {
+        return failed != null;
     }
 
     // ---- Closing ----
@@ -796,7 +522,7 @@ final class SegmentedLog implements PartitionLog {
     public void close() {
         stopCounting();
         boolean intact = context.services().failure().get() == null;
-        if (synced.endOffset() < extent.end() && intact) onSynced(synced.syncNow(view));
+        if (intact) makeDurable();
         if (intact && failed == null) storeConfirmation();
         synced.release();
         context.directory().release();

@@ -2,9 +2,10 @@
 /// compaction.
 ///
 /// Start reading at [PartitionLog], which is what a partition can do with its log, and then at [SegmentedLog],
-/// which implements it. [LogStore] opens the logs of a data directory. [SingleLog] opens a log that has a directory
-/// of its own, for the metadata. All file access goes through [Disk][io.chronik.log.disk.Disk] and the syncer and
-/// background threads come from [LogThreads], so the simulator can replace both.
+/// which implements it with the parts [LogRetention], [LogCompaction], [DamageRepair], [LogMirror] and [LogTiering].
+/// [LogStore] opens the logs of a data directory. [SingleLog] opens a log that has a directory of its own, for the
+/// metadata. All file access goes through [Disk][io.chronik.log.disk.Disk] and the syncer and background
+/// threads come from [LogThreads], so the simulator can replace both.
 ///
 /// This package assembles the packages below. Each of them uses only those listed before it.
 ///

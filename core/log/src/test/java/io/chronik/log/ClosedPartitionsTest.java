@@ -25,7 +25,7 @@ class ClosedPartitionsTest {
         // Given
         TestLogs logs = new TestLogs(disk, DATA);
         try (PartitionLog log = logs.open(LogSettings.defaults())) {
-            log.appendMirrored(ByteBuffer.allocate(0), 1, 0, 0);
+            log.mirror().append(ByteBuffer.allocate(0), 1, 0, 0);
         }
 
         // When

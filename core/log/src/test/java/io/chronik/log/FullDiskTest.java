@@ -65,7 +65,7 @@ class FullDiskTest {
                 .isInstanceOf(LogFailure.class);
 
         // When
-        long freed = log.deleteOldSegments(100, Long.MAX_VALUE / 2);
+        long freed = log.retention().deleteOldSegments(100, Long.MAX_VALUE / 2);
 
         // Then
         assertThat(freed).isPositive();

@@ -197,7 +197,7 @@ class SegmentedLogTest {
         log.advanceStartOffset(55);
 
         // When
-        long freed = log.deleteOldSegments(100, 2_000);
+        long freed = log.retention().deleteOldSegments(100, 2_000);
 
         // Then
         assertThat(freed).isPositive();
@@ -217,7 +217,7 @@ class SegmentedLogTest {
         TestLogs.sync(log);
 
         // When
-        log.deleteOldSegments(2, Long.MAX_VALUE / 2);
+        log.retention().deleteOldSegments(2, Long.MAX_VALUE / 2);
         PartitionLog reopened = logs.open(LogSettings.defaults());
 
         // Then
@@ -233,7 +233,7 @@ class SegmentedLogTest {
         TestLogs.sync(log);
         try (LogSlice slice = log.view().read(0, 1, 100, true)) {
             // When
-            log.deleteOldSegments(1, Long.MAX_VALUE / 2);
+            log.retention().deleteOldSegments(1, Long.MAX_VALUE / 2);
 
             // Then
             assertThat(Batches.values(slice.copy())).containsExactly("0=a");
@@ -407,12 +407,12 @@ class SegmentedLogTest {
         PartitionLog log = simulated.open(LogSettings.defaults());
         append(log, Batches.idempotent(9, 0, 0, "a"));
         TestLogs.sync(log);
-        log.deleteOldSegments(1, 2_000);
+        log.retention().deleteOldSegments(1, 2_000);
         append(log, Batches.idempotent(9, 0, 1, "b"));
         TestLogs.sync(log);
         log.advanceStartOffset(2);
         disk.capacity(0);
-        assertThat(log.deleteOldSegments(2, 2_000)).isPositive();
+        assertThat(log.retention().deleteOldSegments(2, 2_000)).isPositive();
         disk.capacity(Long.MAX_VALUE);
 
         // When

@@ -114,7 +114,7 @@ final class SimulatedLog {
     }
 
     void retention(long nowMs) {
-        log.deleteOldSegments(durableEnd, nowMs);
+        log.retention().deleteOldSegments(durableEnd, nowMs);
         check(log.view().startOffset() == startOffset, "start " + log.view().startOffset());
     }
 

@@ -45,7 +45,7 @@ class TieredProducersTest {
         for (int i = 0; i < 6; i++) {
             append(log, Batches.of(NOW_MS, "uncommitted"));
             TestLogs.sync(log);
-            log.deleteOldSegments(1, NOW_MS);
+            log.retention().deleteOldSegments(1, NOW_MS);
         }
 
         // When
@@ -71,8 +71,8 @@ class TieredProducersTest {
         PartitionLog log = logs.open(SETTINGS);
         append(log, retried());
         TestLogs.sync(log);
-        log.setUploaded(new Uploaded(1, NOW_MS));
-        log.deleteOldSegments(1, NOW_MS);
+        log.tiering().setUploaded(new Uploaded(1, NOW_MS));
+        log.retention().deleteOldSegments(1, NOW_MS);
         assertThat(log.view().startOffset()).isEqualTo(1);
         return log;
     }

@@ -228,7 +228,7 @@ final class Following implements ReplicaRole {
                 && replica.assignment().uncleanEpoch() <= replica.highWatermarkEpoch();
         if (leaderStart.permits(ownEnd, ownEnd < range.leaderEndOffset())) {
             replica.restartAt(range.leaderStart());
-            range.producers().ifPresent(replica.log::adoptProducers);
+            range.producers().ifPresent(replica.log.tiering()::adoptProducers);
             syncThenFetch();
         } else if (isCommitted) {
             uncheckedEndOffset = ownEnd;

@@ -80,7 +80,8 @@ final class LeaderStart {
 
     private boolean haveExpired(long fromOffset, long toOffset, boolean lags) {
         try {
-            return replica.log.expiredEndOffset(fromOffset, toOffset, lags, replica.wallClock.nowMs()) == toOffset;
+            return replica.log.retention().expiredEndOffset(fromOffset, toOffset, lags, replica.wallClock.nowMs())
+                    == toOffset;
         } catch (LogFailure | LogDamaged checkedAgain) {
             return false;
         }

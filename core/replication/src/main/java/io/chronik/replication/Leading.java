@@ -350,7 +350,7 @@ final class Leading implements ReplicaRole {
         return Optional.of(new FollowerCheck.OutOfRange(
                 view.localStart(),
                 log.endOffset(),
-                skipsRecords ? Optional.of(replica.log.producersAtStart()) : Optional.empty()));
+                skipsRecords ? Optional.of(replica.log.tiering().producersAtStart()) : Optional.empty()));
     }
 
     /// Whether the follower's log ends at the local start, in an epoch that this log can no longer confirm. Its last

@@ -25,7 +25,7 @@ final class MirrorLeading {
     }
 
     MirrorResult append(ByteBuffer batches, long endOffset) {
-        return write(() -> switch (replica.log.appendMirrored(batches, endOffset, leaderEpoch(), nowMs())) {
+        return write(() -> switch (replica.log.mirror().append(batches, endOffset, leaderEpoch(), nowMs())) {
             case FollowerAppend.Appended _ -> new MirrorResult.Done();
             case FollowerAppend.Rejected(String why) -> new MirrorResult.Invalid(why);
         });
@@ -33,7 +33,7 @@ final class MirrorLeading {
 
     MirrorResult abortInGap(long producerId) {
         return write(() -> {
-            replica.log.abortInGap(producerId, leaderEpoch(), nowMs());
+            replica.log.mirror().abortInGap(producerId, leaderEpoch(), nowMs());
             return new MirrorResult.Done();
         });
     }
@@ -43,7 +43,7 @@ final class MirrorLeading {
     void abortOpenTransactionsIfPromoted() {
         if (replica.assignment().isMirror() || retrying) return;
         MirrorResult result = write(() -> {
-            replica.log.abortMirroredTransactions(leaderEpoch(), nowMs());
+            replica.log.mirror().abortTransactions(leaderEpoch(), nowMs());
             return new MirrorResult.Done();
         });
         if (!(result instanceof MirrorResult.StorageFailed(String message))) return;

@@ -1,6 +1,10 @@
 package io.chronik.replication;
 
 import io.chronik.base.Lane;
+import io.chronik.log.DamageRepair;
+import io.chronik.log.LogCompaction;
+import io.chronik.log.LogMirror;
+import io.chronik.log.LogTiering;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.BatchHeader;
@@ -132,7 +136,7 @@ public final class Partition {
         Assignment before = replica.assignment();
         if (replica.isClosed() || !next.isNewerThan(before)) return;
         replica.assign(next);
-        replica.log.setMirror(next.isMirror());
+        replica.log.mirror().setEnabled(next.isMirror());
         boolean sameRole = next.leaderEpoch() == before.leaderEpoch()
                 && next.leader() == before.leader()
                 && next.replicas().contains(replica.self) == before.replicas().contains(replica.self);
@@ -369,13 +373,13 @@ public final class Partition {
 
     // ---- Leading a mirror ----
 
-    /// Appends batches from a link's source; see [PartitionLog#appendMirrored]. A partition takes either these or
+    /// Appends batches from a link's source; see [LogMirror#append]. A partition takes either these or
     /// its clients' batches, as its assignment says, so the two never interleave.
     public MirrorResult appendMirrored(ByteBuffer batches, long endOffset, int leaderEpoch) {
         return asMirror(leaderEpoch, mirror -> mirror.append(batches, endOffset));
     }
 
-    /// See [PartitionLog#abortInGap].
+    /// See [LogMirror#abortInGap].
     public MirrorResult abortInGap(long producerId, int leaderEpoch) {
         return asMirror(leaderEpoch, mirror -> mirror.abortInGap(producerId));
     }
@@ -392,10 +396,6 @@ public final class Partition {
         return replica.role() instanceof Leading
                 && replica.assignment().leaderEpoch() == leaderEpoch
                 && replica.assignment().isMirror();
-    }
-
-    public boolean isCompacted() {
-        return replica.log.isCompacted();
     }
 
     private MirrorResult asMirror(int leaderEpoch, Function<MirrorLeading, MirrorResult> change) {
@@ -418,7 +418,7 @@ public final class Partition {
         if (!isLoading() || !waitsToLead(leaderEpoch)) return new MirrorResult.NotMirroring();
         try {
             startLoadedLog(batches);
-            return switch (replica.log.appendMirrored(batches, endOffset, leaderEpoch, replica.wallClock.nowMs())) {
+            return switch (replica.log.mirror().append(batches, endOffset, leaderEpoch, replica.wallClock.nowMs())) {
                 case FollowerAppend.Appended _ -> new MirrorResult.Done();
                 case FollowerAppend.Rejected(String why) -> new MirrorResult.Invalid(why);
             };
@@ -441,25 +441,27 @@ public final class Partition {
         else if (log.startOffset() < startOffset && log.durableEndOffset() >= startOffset) replica.startAt(startOffset);
     }
 
-    /// See [PartitionLog#setRestoredEnd]. Call it before each assignment.
+    /// See [LogTiering#setRestoredEnd]. Call it before each assignment.
     public void setRestoredEnd(long endOffset) {
-        if (!replica.isClosed()) replica.log.setRestoredEnd(endOffset);
+        if (!replica.isClosed()) replica.log.tiering().setRestoredEnd(endOffset);
     }
 
-    /// Begins to return records of the served copy to the local log; see [PartitionLog#preparePrefix]. Empty for a
+    /// Begins to return records of the served copy to the local log; see [LogTiering#preparePrefix]. Empty for a
     /// follower until its leader has them all, because it would delete them again.
     public Optional<LogPrefix> preparePrefix() {
         boolean isTurn = replica.role() instanceof Following following
                 ? following.confirmLeaderHas(replica.remote().startOffset())
                 : replica.role() instanceof Leading;
-        return isTurn && replica.remote().isServed() ? Optional.of(replica.log.preparePrefix()) : Optional.empty();
+        return isTurn && replica.remote().isServed()
+                ? Optional.of(replica.log.tiering().preparePrefix())
+                : Optional.empty();
     }
 
     /// Returns whether the local log now starts earlier.
     public boolean prepend(LogPrefix prefix) {
         if (replica.isClosed()
                 || !replica.remote().isServed()
-                || !replica.log.prepend(prefix, replica.remote().startOffset())) return false;
+                || !replica.log.tiering().prepend(prefix, replica.remote().startOffset())) return false;
         replica.publish();
         if (replica.role() instanceof Leading leading) leading.forgetFollowerStarts();
         if (replica.role() instanceof Following following) following.exchangeStarts();
@@ -491,7 +493,9 @@ public final class Partition {
         if (view().tiered() || isTieringInDoubt()) return new DeleteRecordsResult.Tiered(target);
         try {
             replica.log.advanceStartOffset(target);
-            replica.log.deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
+            replica.log
+                    .retention()
+                    .deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
         } catch (LogFailure failure) {
             return new DeleteRecordsResult.StorageFailed(String.valueOf(failure.getMessage()));
         }
@@ -528,7 +532,7 @@ public final class Partition {
         if (replica.isClosed() || replica.assignment().equals(Assignment.NONE) || isTieringInDoubt()) return 0;
         replica.adoptRemoteStart();
         long limitOffset = Math.min(replica.expirableEndOffset(), keptOffset);
-        long freed = replica.log.deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
+        long freed = replica.log.retention().deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;
     }
@@ -553,7 +557,7 @@ public final class Partition {
         long nowMs = replica.wallClock.retentionNowMs();
         return replica.isClosed()
                 ? new RetentionReach(0, 0, nowMs, -1)
-                : replica.log.retentionReach(replica.highWatermark(), nowMs);
+                : replica.log.retention().reach(replica.highWatermark(), nowMs);
     }
 
     /// See [PartitionLog#forgetIdleProducers].
@@ -572,30 +576,31 @@ public final class Partition {
         // A compaction sets the time at which tombstones expire.
         return replica.isClosed() || replica.wallClock.isInDoubt()
                 ? Optional.empty()
-                : replica.log.prepareCompaction(
-                        replica.highWatermark(), keptOffset, replica.wallClock.retentionNowMs());
+                : replica.log
+                        .compaction()
+                        .prepare(replica.highWatermark(), keptOffset, replica.wallClock.retentionNowMs());
     }
 
-    /// See [PartitionLog#compactionEndOffset].
+    /// See [LogCompaction#dueEndOffset].
     public long compactionEndOffset() {
         return replica.isClosed() || replica.wallClock.isInDoubt()
                 ? 0
-                : replica.log.compactionEndOffset(replica.highWatermark(), replica.wallClock.retentionNowMs());
+                : replica.log.compaction().dueEndOffset(replica.highWatermark(), replica.wallClock.retentionNowMs());
     }
 
     /// Applies a finished compaction, and returns the bytes saved.
     public long completeCompaction(Compaction compaction) {
         if (replica.isClosed()) return 0;
-        long savedBytes = replica.log.completeCompaction(compaction);
+        long savedBytes = replica.log.compaction().complete(compaction);
         replica.publish();
         return savedBytes;
     }
 
     // ---- Repair ----
 
-    /// See [PartitionLog#repairWith]. Any thread.
+    /// See [DamageRepair#enable]. Any thread.
     public void repairWith(Runnable listener) {
-        replica.log.repairWith(listener);
+        replica.log.repair().enable(listener);
     }
 
     /// See [PartitionLog#isBroken]. Any thread.
@@ -611,18 +616,18 @@ public final class Partition {
     /// Heals the checkpoints, and returns the damage that needs a copy. Empty if the replica is closed.
     public Optional<List<DamagedRange>> damageToRepair() {
         if (replica.isClosed()) return Optional.empty();
-        replica.log.healCheckpoints();
+        replica.log.repair().healCheckpoints();
         return Optional.of(replica.log.view().damage());
     }
 
     /// The caller fills the repair on a background thread, and passes it to [#completeRepair] in any case.
     public Optional<SegmentRepair> prepareRepair(DamagedRange range) {
-        return replica.isClosed() ? Optional.empty() : replica.log.prepareRepair(range);
+        return replica.isClosed() ? Optional.empty() : replica.log.repair().prepare(range);
     }
 
     /// Returns whether the segment was replaced.
     public boolean completeRepair(SegmentRepair repair) {
-        if (replica.isClosed() || !replica.log.completeRepair(repair, replica.wallClock.nowMs())) return false;
+        if (replica.isClosed() || !replica.log.repair().complete(repair, replica.wallClock.nowMs())) return false;
         replica.publish();
         replica.notifyListeners();
         return true;
@@ -631,7 +636,7 @@ public final class Partition {
     /// No source has the records of `lost`. Those below `deletedOffset` are damaged here, and deleted everywhere else.
     public void onRepairsTried(List<DamagedRange> lost, long deletedOffset) {
         if (replica.isClosed()) return;
-        replica.log.onNoIntactCopy(lost);
+        replica.log.repair().onNoIntactCopy(lost);
         replica.log.advanceStartOffset(Math.min(deletedOffset, replica.highWatermark()));
         replica.publish();
         replica.notifyListeners();

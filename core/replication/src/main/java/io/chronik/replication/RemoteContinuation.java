@@ -26,7 +26,7 @@ final class RemoteContinuation {
                 .log("the new leader lacks records that are in the object store; its log continues after them");
         replica.uncommit(remote.endOffset());
         replica.restartAt(remote.endOffset());
-        replica.log.adoptProducers(new ProducerSnapshot(remote.endOffset(), List.of()));
+        replica.log.tiering().adoptProducers(new ProducerSnapshot(remote.endOffset(), List.of()));
     }
 
     private static boolean continues(LogView log, RemotePart remote) {
@@ -44,7 +44,9 @@ final class RemoteContinuation {
         // A log that starts above the copy's end may have deleted the markers.
         boolean hasRest = replica.log.view().startOffset() <= remote.endOffset();
         if (!remote.isServed() || remote.open().isEmpty() || !mayLackMarkers || !hasRest) return;
-        replica.log.abortCutTransactions(
-                remote.open(), remote.endOffset(), assignment.leaderEpoch(), replica.wallClock.nowMs());
+        replica.log
+                .tiering()
+                .abortCutTransactions(
+                        remote.open(), remote.endOffset(), assignment.leaderEpoch(), replica.wallClock.nowMs());
     }
 }

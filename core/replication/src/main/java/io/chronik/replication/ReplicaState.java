@@ -87,13 +87,13 @@ final class ReplicaState {
 
     /// A mirror's start offset follows its source's, so it is not tiered until it is promoted.
     private boolean isTiered() {
-        return remote.isServed() || (log.isTieringEnabled() && !assignment.isMirror());
+        return remote.isServed() || (log.tiering().isEnabled() && !assignment.isMirror());
     }
 
     /// Call it when the topic's configs have changed.
     void updateUploaded() {
-        if (remote.isServed()) log.setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
-        else log.setUploaded(isTiered() ? Uploaded.NOT_YET : null);
+        if (remote.isServed()) log.tiering().setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
+        else log.tiering().setUploaded(isTiered() ? Uploaded.NOT_YET : null);
     }
 
     /// Lets the local log follow the start offset in the metadata, as far as it is committed here.
@@ -123,7 +123,7 @@ final class ReplicaState {
     long expirableEndOffset() {
         if (role instanceof Leading || assignment.replicas().size() == 1) return highWatermark;
         // The copy of an untiered topic is served only until the replicas have its records.
-        boolean staysServed = remote.isServed() && log.isTieringEnabled();
+        boolean staysServed = remote.isServed() && log.tiering().isEnabled();
         long offset = Math.max(log.start().offset(), staysServed ? remote.endOffset() : 0);
         if (role instanceof Following following) offset = Math.max(offset, following.leaderStartOffset());
         return Math.min(highWatermark, offset);

@@ -73,7 +73,7 @@ class FollowingPartitionTest extends OneReplica {
         // When
         disk.powerCut(new Random(1));
         PartitionLog log = openStore().openOrCreate(follower.id(), compacted, 0);
-        log.doubtUnconfirmedEnd();
+        log.repair().doubtUnconfirmedEnd();
 
         // Then
         assertThat(log.view().damage()).isEmpty();

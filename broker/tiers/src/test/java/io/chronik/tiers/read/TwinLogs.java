@@ -174,7 +174,7 @@ final class TwinLogs {
     void dropLocalBefore(long offset) {
         sync(local);
         local.advanceStartOffset(offset);
-        var _ = local.deleteOldSegments(offset, 0);
+        var _ = local.retention().deleteOldSegments(offset, 0);
     }
 
     private static void sync(PartitionLog log) {

@@ -35,10 +35,6 @@ public final class OpenFiles {
         this.afterPause = afterPause;
     }
 
-    Disk disk() {
-        return disk;
-    }
-
     public synchronized int count() {
         return open.size();
     }

@@ -166,7 +166,7 @@ class ClosedLogsTest {
 
         // When
         log.advanceStartOffset(1);
-        log.deleteOldSegments(1, 2000);
+        log.retention().deleteOldSegments(1, 2000);
         boolean segmentIsThere = disk.exists(logs.segment(0));
         logs.closedLogs().forget();
         disk.kill();

@@ -87,10 +87,10 @@ class CompactedTransactionsTest {
     }
 
     private boolean compact() {
-        Optional<Compaction> compaction = log.prepareCompaction(log.view().endOffset(), nowMs);
+        Optional<Compaction> compaction = log.compaction().prepare(log.view().endOffset(), Long.MAX_VALUE, nowMs);
         if (compaction.isEmpty()) return false;
         compaction.get().run();
-        log.completeCompaction(compaction.get());
+        log.compaction().complete(compaction.get());
         return true;
     }
 
@@ -200,7 +200,7 @@ class CompactedTransactionsTest {
         byte[] whileOpen = disk.content(snapshot);
         producer.abort(log, nowMs);
         nowMs += LogStoreOptions.defaults().producerIdExpirationMs() + 1;
-        log.deleteOldSegments(log.view().endOffset(), nowMs);
+        log.retention().deleteOldSegments(log.view().endOffset(), nowMs);
         for (int i = 0; i < 4; i++) {
             compactAgain();
             nowMs += RETENTION_MS;

@@ -82,10 +82,10 @@ class CompactionTest {
     }
 
     private long compact(long nowMs) {
-        Optional<Compaction> compaction = log.prepareCompaction(log.view().endOffset(), nowMs);
+        Optional<Compaction> compaction = log.compaction().prepare(log.view().endOffset(), Long.MAX_VALUE, nowMs);
         if (compaction.isEmpty()) return -1;
         compaction.get().run();
-        return log.completeCompaction(compaction.get());
+        return log.compaction().complete(compaction.get());
     }
 
     /// The newest value of each key, by offset; tombstones remove it.
@@ -173,7 +173,7 @@ class CompactionTest {
         putMany(200);
 
         // When
-        Optional<Compaction> compaction = log.prepareCompaction(3, 2000);
+        Optional<Compaction> compaction = log.compaction().prepare(3, Long.MAX_VALUE, 2000);
 
         // Then
         assertThat(compaction).isEmpty();
@@ -280,12 +280,13 @@ class CompactionTest {
     void isGivenUpWhenTheLogWasTruncatedMeanwhile() throws IOException {
         // Given
         putMany(200);
-        Compaction compaction = log.prepareCompaction(200, 2000).orElseThrow();
+        Compaction compaction =
+                log.compaction().prepare(200, Long.MAX_VALUE, 2000).orElseThrow();
         compaction.run();
 
         // When
         log.truncateTo(20);
-        long saved = log.completeCompaction(compaction);
+        long saved = log.compaction().complete(compaction);
 
         // Then
         assertThat(saved).isZero();

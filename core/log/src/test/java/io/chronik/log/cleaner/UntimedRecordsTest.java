@@ -95,7 +95,7 @@ class UntimedRecordsTest {
         PartitionLog log = logs.open(deleting());
 
         // Then
-        assertThat(log.deleteOldSegments(2, RETENTION_MS + 1)).isZero();
+        assertThat(log.retention().deleteOldSegments(2, RETENTION_MS + 1)).isZero();
     }
 
     @Test
@@ -155,8 +155,8 @@ class UntimedRecordsTest {
         PartitionLog log = appendedTwice(compacting());
 
         // When
-        Optional<Compaction> early = log.prepareCompaction(3, LAST_APPEND_MS + RETENTION_MS - 1);
-        Optional<Compaction> due = log.prepareCompaction(3, LAST_APPEND_MS + RETENTION_MS);
+        Optional<Compaction> early = log.compaction().prepare(3, Long.MAX_VALUE, LAST_APPEND_MS + RETENTION_MS - 1);
+        Optional<Compaction> due = log.compaction().prepare(3, Long.MAX_VALUE, LAST_APPEND_MS + RETENTION_MS);
 
         // Then
         assertThat(early).isEmpty();
@@ -167,11 +167,12 @@ class UntimedRecordsTest {
     void areAsOldAfterACompactionAsBefore() throws IOException {
         // Given
         PartitionLog log = appendedTwice(compacting());
-        Compaction compaction = log.prepareCompaction(3, 100_000).orElseThrow();
+        Compaction compaction =
+                log.compaction().prepare(3, Long.MAX_VALUE, 100_000).orElseThrow();
 
         // When
         compaction.run();
-        log.completeCompaction(compaction);
+        log.compaction().complete(compaction);
         disk.time(100_000);
 
         // Then
@@ -196,8 +197,9 @@ class UntimedRecordsTest {
 
     private static void assertKeptForTheWholeTime(PartitionLog log) {
         long end = log.view().endOffset();
-        assertThat(log.deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS)).isZero();
-        assertThat(log.deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS + 1))
+        assertThat(log.retention().deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS))
+                .isZero();
+        assertThat(log.retention().deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS + 1))
                 .isPositive();
         assertThat(log.view().startOffset()).isEqualTo(end);
     }

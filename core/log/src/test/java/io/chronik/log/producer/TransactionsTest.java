@@ -165,7 +165,7 @@ class TransactionsTest {
                 log.advanceStartOffset(random.nextLong(log.view().endOffset()));
             case RETENTION -> {
                 log.advanceStartOffset(random.nextLong(log.view().endOffset()));
-                log.deleteOldSegments(log.view().endOffset(), nowMs);
+                log.retention().deleteOldSegments(log.view().endOffset(), nowMs);
                 disk.kill();
                 log = logs.open(SETTINGS);
             }

@@ -68,7 +68,7 @@ class LogPrefixTest {
     @Test
     void aPrefixThatDoesNotEndAtTheStartIsRejected() throws IOException {
         PartitionLog log = restored(new SimulatedDisk(), 5);
-        try (LogPrefix prefix = log.preparePrefix()) {
+        try (LogPrefix prefix = log.tiering().preparePrefix()) {
             prefix.add(batches(0, 3), 0);
             assertThatThrownBy(prefix::finish).hasMessageContaining("gap");
             assertThatThrownBy(() -> prefix.add(batches(4, 5), 0)).hasMessageContaining("gap");
@@ -77,7 +77,7 @@ class LogPrefixTest {
 
             log.advanceStartOffset(6);
 
-            assertThat(log.prepend(prefix, 0)).isFalse();
+            assertThat(log.tiering().prepend(prefix, 0)).isFalse();
         }
     }
 
@@ -85,11 +85,11 @@ class LogPrefixTest {
     void aProducerWithTheIdOfARestoredOneIsNotTakenForIt() throws IOException {
         PartitionLog newReplica = restored(new SimulatedDisk(), 0);
 
-        newReplica.setRestoredEnd(10);
+        newReplica.tiering().setRestoredEnd(10);
 
         assertThat(newReplica.appendAsLeader(Batches.idempotent(7, 0, 9, "new"), 9, PartitionLog.Origin.CLIENT, 0))
                 .isInstanceOf(AppendResult.Appended.class);
-        newReplica.setRestoredEnd(10);
+        newReplica.tiering().setRestoredEnd(10);
         assertThat(newReplica.appendAsLeader(Batches.idempotent(7, 0, 9, "new"), 9, PartitionLog.Origin.CLIENT, 0))
                 .isInstanceOf(AppendResult.Duplicate.class);
     }
@@ -107,10 +107,10 @@ class LogPrefixTest {
     }
 
     private void prepend(PartitionLog log) throws IOException {
-        try (LogPrefix prefix = log.preparePrefix()) {
+        try (LogPrefix prefix = log.tiering().preparePrefix()) {
             prefix.add(batches(0, 10), 0);
             prefix.finish();
-            assertThat(log.prepend(prefix, 1)).isTrue();
+            assertThat(log.tiering().prepend(prefix, 1)).isTrue();
         }
     }
 

@@ -94,7 +94,7 @@ class SegmentRepairTest {
         }
 
         void checkpoint() {
-            log.deleteOldSegments(0, NOW_MS);
+            log.retention().deleteOldSegments(0, NOW_MS);
         }
 
         void flipAt(long offset) {
@@ -107,10 +107,11 @@ class SegmentRepairTest {
 
         void compact(long nowMs) throws IOException {
             TestLogs.sync(log);
-            Compaction compaction =
-                    log.prepareCompaction(log.view().endOffset(), nowMs).orElseThrow();
+            Compaction compaction = log.compaction()
+                    .prepare(log.view().endOffset(), Long.MAX_VALUE, nowMs)
+                    .orElseThrow();
             compaction.run();
-            log.completeCompaction(compaction);
+            log.compaction().complete(compaction);
         }
 
         void scrub() {
@@ -118,7 +119,7 @@ class SegmentRepairTest {
                 offset = log.view()
                         .verify(offset, Long.MAX_VALUE, 700, (_, _) -> {})
                         .nextOffset();
-            log.healCheckpoints();
+            log.repair().healCheckpoints();
         }
 
         void repairFrom(Replica peer, long nowMs) throws IOException {
@@ -139,12 +140,12 @@ class SegmentRepairTest {
         }
 
         SegmentRepair prepare() {
-            return log.prepareRepair(log.view().damage().getFirst()).orElseThrow();
+            return log.repair().prepare(log.view().damage().getFirst()).orElseThrow();
         }
 
         void complete(SegmentRepair repair, long nowMs) throws IOException {
             repair.finish();
-            log.completeRepair(repair, nowMs);
+            log.repair().complete(repair, nowMs);
         }
 
         List<String> values() throws IOException {
@@ -306,7 +307,7 @@ class SegmentRepairTest {
             own.append(batch(BATCHES));
             TestLogs.sync(own.log);
             own.log.advanceStartOffset(50);
-            own.log.deleteOldSegments(50, NOW_MS);
+            own.log.retention().deleteOldSegments(50, NOW_MS);
             List<String> values = own.values();
 
             // When
@@ -324,7 +325,7 @@ class SegmentRepairTest {
         // Given
         Replica own = new Replica(PLAIN).filled();
         own.log.advanceStartOffset(2);
-        own.log.deleteOldSegments(2 * BATCHES, MUCH_LATER_MS);
+        own.log.retention().deleteOldSegments(2 * BATCHES, MUCH_LATER_MS);
 
         // When
         own.restart();
@@ -399,9 +400,9 @@ class SegmentRepairTest {
     void aScrubRewritesEveryOtherFile() throws IOException {
         // Given
         Replica own = new Replica(PLAIN).filled();
-        own.log.setUploaded(new Uploaded(50, NOW_MS));
+        own.log.tiering().setUploaded(new Uploaded(50, NOW_MS));
         own.log.advanceStartOffset(50);
-        own.log.deleteOldSegments(50, NOW_MS);
+        own.log.retention().deleteOldSegments(50, NOW_MS);
         assertThat(own.files(StartSnapshot.FILE)).hasSize(1);
         for (Path file : own.files("")) {
             if (file.toString().endsWith(".log")) continue;
@@ -454,12 +455,12 @@ class SegmentRepairTest {
         own.restart();
 
         // When
-        own.log.repairWith(() -> {});
+        own.log.repair().enable(() -> {});
 
         // Then
         assertThatThrownBy(() -> own.append(batch(53))).isInstanceOf(LogFailure.class);
         assertThatThrownBy(() -> own.log.view().aborted(0, 2)).isInstanceOf(LogDamaged.class);
-        own.log.onNoIntactCopy(own.log.view().damage());
+        own.log.repair().onNoIntactCopy(own.log.view().damage());
         own.append(batch(BATCHES));
     }
 
@@ -471,10 +472,10 @@ class SegmentRepairTest {
         TestLogs.sync(own.log);
         own.flipAt(1);
         own.restart();
-        own.log.repairWith(() -> {});
+        own.log.repair().enable(() -> {});
 
         // When
-        own.log.deleteOldSegments(3, NOW_MS + PLAIN.retention().ms());
+        own.log.retention().deleteOldSegments(3, NOW_MS + PLAIN.retention().ms());
 
         // Then
         assertThat(own.log.view().startOffset()).isZero();
@@ -486,9 +487,9 @@ class SegmentRepairTest {
         Replica own = new Replica(PLAIN).filled();
         Path first = own.logs.segment(0);
         byte[] content = own.disk.content(first);
-        own.log.setUploaded(new Uploaded(2 * BATCHES, NOW_MS));
+        own.log.tiering().setUploaded(new Uploaded(2 * BATCHES, NOW_MS));
         own.log.advanceStartOffset(2 * BATCHES);
-        own.log.deleteOldSegments(2 * BATCHES, NOW_MS);
+        own.log.retention().deleteOldSegments(2 * BATCHES, NOW_MS);
 
         // When
         own.disk.open(first, true).close();
@@ -600,7 +601,7 @@ class SegmentRepairTest {
             }
 
             // When
-            own.log.doubtUnconfirmedEnd();
+            own.log.repair().doubtUnconfirmedEnd();
 
             // Then
             assertThat(own.log.view().damagedFromOffset()).isEqualTo(isConfirmed ? Long.MAX_VALUE : 2);
@@ -661,14 +662,16 @@ class SegmentRepairTest {
         own.scrub();
 
         // When
-        own.log.onNoIntactCopy(own.log.view().damage());
+        own.log.repair().onNoIntactCopy(own.log.view().damage());
 
         // Then
         assertThatThrownBy(() -> own.log.view().firstAtOrAfter(2, 3)).hasMessageContaining("offsets [1, 2)");
         assertThatThrownBy(() -> own.log.view().maxTimestamp(3)).hasMessageContaining("offsets [1, 2)");
         assertThat(own.log.view().firstAtOrAfter(1, 3).orElseThrow().offset()).isZero();
         for (long nowMs : List.of(1L, 2L, 3L))
-            assertThat(own.log.expiredEndOffset(0, 3, false, PLAIN.retention().ms() + nowMs))
+            assertThat(own.log
+                            .retention()
+                            .expiredEndOffset(0, 3, false, PLAIN.retention().ms() + nowMs))
                     .isEqualTo(nowMs == 1 ? 0 : nowMs);
     }
 

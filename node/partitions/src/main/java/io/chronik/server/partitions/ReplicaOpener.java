@@ -43,7 +43,8 @@ record ReplicaOpener(
         // Without its directory, a replica has nothing to keep.
         if (log.view().damaged() && !store.exists(id)) loss = ReplicaLoss.COMMITTED;
         // As a leader it would write the retry of an uploaded batch again. A new copy gets the leader's producers.
-        boolean lacksProducers = remote.mode().isServed() && remote.startOffset() < log.missedProducersEndOffset();
+        boolean lacksProducers =
+                remote.mode().isServed() && remote.startOffset() < log.tiering().missedProducersEndOffset();
         if (lacksProducers && offline.isLost(id, ReplicaLoss.PARTS)) loss = ReplicaLoss.PARTS;
         if (loss != ReplicaLoss.NONE) {
             if (offline.isLost(id, loss)) {
@@ -56,7 +57,7 @@ record ReplicaOpener(
                     .log("the partition's log is damaged; its intact parts are served");
             // Removing the directory is how an operator starts a partition afresh.
             if (store.exists(id) && topicSettings.log().durability() == LogSettings.Durability.FSYNC)
-                log.declareLostBelow(store.writtenHighWatermark(id), wallClock.nowMs());
+                log.repair().declareLostBelow(store.writtenHighWatermark(id), wallClock.nowMs());
             else store.forgetHighWatermark(id);
         }
         if (!settleEnd(log)) return Optional.empty();
@@ -79,7 +80,7 @@ record ReplicaOpener(
     /// controller has to be told first.
     private boolean settleEnd(PartitionLog log) {
         if (!offline.isLost(log.id(), ReplicaLoss.UNFIT)) return true;
-        log.doubtUnconfirmedEnd();
+        log.repair().doubtUnconfirmedEnd();
         long endOffset = ReplicaLoss.believableEndOffset(log.view(), offline.leaderEpoch(log.id()));
         if (endOffset == log.view().endOffset()) return true;
         if (offline.isReliedOn(log.id(), ReplicaLoss.UNFIT)) {

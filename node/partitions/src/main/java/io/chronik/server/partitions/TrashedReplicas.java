@@ -85,9 +85,9 @@ record TrashedReplicas(int nodeId, LogStore store) {
             PartitionLog log = store.openOrCreate(id, settings.logSettings(image, topic.name()), nowMs);
             try {
                 if (log.view().damaged()) continue;
-                log.setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
+                log.tiering().setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
                 log.advanceStartOffset(Math.min(remote.endOffset(), store.highWatermark(log)));
-                freedBytes += log.deleteOldSegments(log.view().startOffset(), nowMs);
+                freedBytes += log.retention().deleteOldSegments(log.view().startOffset(), nowMs);
             } finally {
                 log.close();
             }

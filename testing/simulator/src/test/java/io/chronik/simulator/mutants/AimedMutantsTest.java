@@ -33,7 +33,7 @@ class AimedMutantsTest {
                         REPAIR,
                         "aFlippedOffsetAtTheEndOfACutFileIsNotTakenForCompaction"),
                 aimed(
-                        mutant("unseen batches expire", "SegmentedLog", "belowUnseen(removable)", "removable"),
+                        mutant("unseen batches expire", "LogRetention", "log.belowUnseen(removable)", "removable"),
                         REPAIR,
                         "retentionWaitsForTheRepairOfBatchesWhoseAgeIsUnknown"),
                 aimed(
@@ -103,7 +103,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant(
                                 "a repair keeps the producer state",
-                                "RepairDriver",
+                                "DamageRepair",
                                 "if (missed.isEmpty()) return;",
                                 "if (true) return;"),
                         REPAIR,
@@ -149,13 +149,13 @@ class AimedMutantsTest {
                         REPAIR,
                         "aGapBeforeTheLastBatchIsDoubtedUntilSomethingConfirmsIt"),
                 aimed(
-                        mutant("a repair keeps the leader epochs", "RepairDriver", "extent.onRepaired(done);", ""),
+                        mutant("a repair keeps the leader epochs", "DamageRepair", "log.extent.onRepaired(done);", ""),
                         REPAIR,
                         "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
                 aimed(
                         mutant(
                                 "an incomplete snapshot outlives the repair",
-                                "RepairDriver",
+                                "DamageRepair",
                                 "missed.isPresent() || !done.left().isEmpty()",
                                 "false"),
                         REPAIR,
@@ -171,7 +171,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant(
                                 "a repair mixes two compactions",
-                                "RepairDriver",
+                                "DamageRepair",
                                 "!done.mayMixCompactions(nowMs)",
                                 "true"),
                         REPAIR,
@@ -235,7 +235,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant(
                                 "retention confirms itself",
-                                "SegmentedLog",
+                                "LogRetention",
                                 "new LogStart(removed.getLast().nextOffset(), 0)",
                                 "LogStart.confirmed(removed.getLast().nextOffset())"),
                         START,

@@ -47,7 +47,7 @@ final class LinkMutants {
             mutant(
                     "a promotion leaves transactions open",
                     "MirrorLeading",
-                    "replica.log.abortMirroredTransactions(leaderEpoch(), nowMs());",
+                    "replica.log.mirror().abortTransactions(leaderEpoch(), nowMs());",
                     ""),
             mutant(
                     "a promotion does not wait for open transactions",

@@ -463,7 +463,7 @@ public final class ChronikRaftLog implements RaftLog {
     /// not miss the deleted entries.
     private boolean deleteBefore(OffsetAndEpoch id) {
         advanceStartOffset(id.offset());
-        long freedBytes = log.deleteOldSegments(highWatermark, NO_TIME);
+        long freedBytes = log.retention().deleteOldSegments(highWatermark, NO_TIME);
         int forgotten = snapshots.forgetBefore(id);
         return freedBytes > 0 || forgotten > 0;
     }

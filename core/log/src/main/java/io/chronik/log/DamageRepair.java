@@ -1,0 +1,170 @@
+package io.chronik.log;
+
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
+import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.read.LogState;
+import io.chronik.log.read.LogView;
+import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.Segment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the replacement
+/// crash-safe. Owned by the log's lane.
+public final class DamageRepair {
+    private final SegmentedLog log;
+    private final Optional<DamagedRange> unconfirmed;
+    private boolean running;
+
+    DamageRepair(SegmentedLog log, Optional<DamagedRange> unconfirmed) {
+        this.log = log;
+        this.unconfirmed = unconfirmed;
+    }
+
+    boolean isRunning() {
+        return running;
+    }
+
+    /// `listener` runs on any thread when there is something to repair, and must not block. From now on, damage
+    /// [awaits repair][LogView#awaitsRepair], and the log rejects a leader's appends while some of that is unseen.
+    public void enable(Runnable listener) {
+        log.context.damage().repairWith(listener);
+    }
+
+    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right after
+    /// opening, if another replica can supply the batch.
+    public void doubtUnconfirmedEnd() {
+        if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != log.extent.end()) return;
+        log.context.damage().report(unconfirmed.get());
+        log.context.damage().afterProducerReplay(0);
+    }
+
+    /// Extends the log to `endOffset` with a damaged range, so that lost offsets are not assigned again. All of the
+    /// log must be durable.
+    public void declareLostBelow(long endOffset, long nowMs) {
+        if (endOffset <= log.extent.end()) return;
+        log.segments.addLost(log.extent.end(), endOffset, nowMs);
+        log.context.damage().afterProducerReplay(0); // Recovery has not seen these batches either.
+        log.extent.skipTo(endOffset);
+        log.synced.restartAt(endOffset);
+        log.publish();
+        log.requestCheckpoint();
+    }
+
+    /// No source has the records of `ranges`. Replaces the result of the last call.
+    public void onNoIntactCopy(List<DamagedRange> ranges) {
+        log.context.damage().onNoIntactCopy(ranges);
+    }
+
+    /// If a scrub has asked for it, reads the checkpoint files back and rewrites those that are wrong.
+    public void healCheckpoints() {
+        if (log.isBroken() || !log.context.damage().takeCheckpointCheck()) return;
+        log.context.attempt("could not rewrite a damaged checkpoint", () -> {
+            OffsetCheckpoints.of(log.context.files())
+                    .heal(log.start(), log.compaction().cleanEndOffset());
+            log.context.directory().healMetadata();
+        });
+        if (!log.checkpoints.verify()) log.requestCheckpoint();
+        log.tiering().healStartSnapshot();
+    }
+
+    /// Seals the segment of `range`, and prepares its repair. Empty if the range has changed, or while a compaction
+    /// or another repair is running.
+    public Optional<SegmentRepair> prepare(DamagedRange range) {
+        log.checkWritable();
+        if (log.isRewriting() || !log.view().damage().contains(range)) return Optional.empty();
+        if (range.segmentBaseOffset() >= log.segments.sealedEndOffset(log.extent.end())) {
+            log.segments.roll();
+            log.publish();
+        }
+        running = true;
+        log.checkpoints.onStale(); // So that the damage is still known after a restart.
+        LogState view = log.view();
+        return Optional.of(new SegmentRepair(view, view.indexOf(range.segmentBaseOffset()), log.settings()));
+    }
+
+    /// Ends the repair, and replaces its segment if it was finished and still applies. Returns whether it did.
+    public boolean complete(SegmentRepair done, long nowMs) {
+        running = false;
+        if (!accept(done, nowMs) || log.isBroken()) return false;
+        log.makeDurable();
+        try {
+            apply(done, nowMs);
+        } catch (IOException e) {
+            throw log.broken("repair of " + log.id(), e);
+        }
+        forgetMissedProducers();
+        log.mirror().closeDeletedTransactions();
+        log.publish();
+        log.requestCheckpoint();
+        return true;
+    }
+
+    /// Whether the output can replace the segment.
+    private boolean accept(SegmentRepair done, long nowMs) {
+        if (!done.isFinished() || !log.segments.complete().contains(done.source())) return false;
+        if (!done.mayMixCompactions(nowMs)) return true;
+        declareMismatchedBelow(
+                Math.max(log.compaction().cleanEndOffset(), done.source().nextOffset()));
+        return false;
+    }
+
+    /// One replica may have dropped a tombstone or a marker while the other still has the records that it ends. A mix
+    /// of both would bring those back, so the whole compacted part is copied.
+    private void declareMismatchedBelow(long endOffset) {
+        for (Segment segment : log.segments.complete()) {
+            if (segment.baseOffset() >= endOffset) return;
+            log.context
+                    .damage()
+                    .report(new DamagedRange(
+                            segment.baseOffset(),
+                            0,
+                            segment.sizeBytes(),
+                            segment.baseOffset(),
+                            segment.nextOffset(),
+                            false,
+                            DamagedRange.Cause.MISMATCHED));
+        }
+    }
+
+    /// The log must be durable.
+    private void apply(SegmentRepair done, long nowMs) throws IOException {
+        LogContext context = log.context;
+        LogCheckpoint before = log.image().checkpoint();
+        List<Segment> sources = List.of(done.source());
+        Optional<DamagedRange> missed = context.damage().of(done.source()).stream()
+                .filter(context.damage()::isMissed)
+                .findFirst();
+        CompactionSwap swap = done.swap(log.compaction().cleanEndOffset());
+        log.beforeSwap();
+        // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
+        if (missed.isPresent() || !done.left().isEmpty())
+            context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
+        // The commit journal goes on from the old file's size.
+        boolean staysActive = done.source().equals(log.segments.last())
+                && done.left().isEmpty()
+                && swap.sizeBytes() == done.source().sizeBytes();
+        List<Path> old = log.segments.replace(sources, swap);
+        if (staysActive) log.segments.unroll();
+        context.damage().onRewritten(done.source().baseOffset(), done.left());
+        log.extent.onRepaired(done);
+        swap.finish(context.files(), Optional.of(before), Optional.of(log.extent.epochs()));
+        context.directory().sync(); // A truncation may follow, after which the swap must not be repeated.
+        log.checkpoints.onSwapped(0);
+        log.segments.deleteReplaced(sources, old);
+        if (missed.isEmpty()) return;
+        log.producers.onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
+    }
+
+    void forgetMissedProducers() {
+        long endOffset = log.context.damage().takeForgottenEndOffset();
+        if (endOffset == 0) return;
+        log.producers.onMissedBelow(endOffset);
+        log.tiering().keepProducersBelow(log.extent.start());
+    }
+}

@@ -1,0 +1,96 @@
+package io.chronik.log;
+
+import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.cleaner.ExpiredRecords;
+import io.chronik.log.cleaner.LocalRetention;
+import io.chronik.log.cleaner.RetentionReach;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.segment.Segment;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the old segments of a log. Owned by the log's lane. The new start offset is durable before a file is
+/// deleted, and a segment is deleted only after a snapshot covers its producers.
+public final class LogRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+
+    private final SegmentedLog log;
+
+    LogRetention(SegmentedLog log) {
+        this.log = log;
+    }
+
+    /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
+    /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
+    public long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs) {
+        return new ExpiredRecords(log.view().from(fromOffset), log.settings(), lags, nowMs).endOffset(toOffset);
+    }
+
+    /// How far [#deleteOldSegments] would delete at most. Changes nothing.
+    public RetentionReach reach(long highWatermark, long nowMs) {
+        return policy().reach(log.segments.all(), log.extent.start(), log.belowUnseen(highWatermark), nowMs);
+    }
+
+    /// Deletes the segments that exceed time or size retention or are below the start offset, but never one with
+    /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
+    /// freed.
+    public long deleteOldSegments(long highWatermark, long nowMs) {
+        log.segments.rollWhenOld(log.settings(), nowMs);
+        log.countIndex();
+        log.requestCheckpoint();
+        // A segment may be deleted only after a snapshot covers its producer state.
+        long removable =
+                log.producers.isEmpty() ? highWatermark : Math.min(highWatermark, log.checkpoints.recoveryPoint());
+        long freed = removeOldest(
+                policy().deletable(log.segments.all(), log.extent.start(), log.belowUnseen(removable), nowMs));
+        log.storeConfirmation();
+        log.producers.expire(nowMs - log.context.services().options().producerIdExpirationMs());
+        if (log.settings().durability() == Durability.PAGE_CACHE) log.makeDurable();
+        return freed;
+    }
+
+    private LocalRetention policy() {
+        if (log.mirror().isEnabled()) return LocalRetention.NONE;
+        LogSettings settings = log.settings();
+        return new LocalRetention(
+                settings.retention(), settings.tiering(), log.tiering().uploaded());
+    }
+
+    private long removeOldest(int count) {
+        if (count == 0) return 0;
+        List<Segment> removed = log.segments.all().subList(0, count);
+        if (count == log.segments.all().size()) log.segments.roll();
+        // Otherwise the start offset moves, which writes it.
+        if (removed.getLast().nextOffset() <= log.extent.start()) log.tiering().keepProducersBelow(log.extent.start());
+        // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
+        advanceStartPast(removed);
+        log.segments.dropOldest(count);
+        log.publish();
+        long freed = LogSegments.sizeOf(removed);
+        log.requestCheckpoint();
+        log.segments.deleteLater(removed);
+        LOG.atInfo()
+                .addKeyValue("partition", log.id())
+                .addKeyValue("segments", count)
+                .addKeyValue("bytes", freed)
+                .addKeyValue("startOffset", log.extent.start())
+                .log("old segments deleted");
+        return freed;
+    }
+
+    private void advanceStartPast(List<Segment> removed) {
+        LogStart unconfirmed = new LogStart(removed.getLast().nextOffset(), 0);
+        try {
+            log.advanceStart(unconfirmed);
+        } catch (LogFailure failure) {
+            if (!failure.diskFull()) throw failure;
+            // The disk is full, and only retention can free it. Deleting the indexes first makes room for the small
+            // checkpoint file.
+            log.segments.deleteIndexes(removed);
+            log.advanceStart(unconfirmed);
+        }
+    }
+}
