@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.holds.HoldsRequest;
-import io.chronik.admin.record.BatchPieces;
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.trash.TrashClient;
 import io.chronik.admin.trash.TrashRequest;
@@ -235,7 +235,7 @@ class KeptRecordsOnNodesTest {
     void aDelayedJobIsHeldHoweverLargeItIsWhenDecompressed() {
         cluster.createQueue("huge", List.of(1));
         set(ConfigResource.Type.GROUP, "huge", "chronik.share.delay.enable", "true");
-        int size = BatchPieces.MAX_RECORD_BYTES + 1;
+        int size = BatchDecoder.MAX_RECORD_BYTES + 1;
         Map<String, Object> properties = Map.of(
                 "bootstrap.servers",
                 cluster.address,

@@ -1,7 +1,6 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.admin.record.BatchPieces;
-import io.chronik.admin.redrive.BatchRecords;
+import io.chronik.admin.record.BatchDecoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
         for (RecordBatch batch : batches.batches()) if (!picker.pickFrom(batch)) break;
         long firstOffset = offsets.getFirst();
         if (picker.tooLargeOffset == firstOffset) {
-            throw new RecordTooLargeException("it decompresses to more than " + BatchPieces.MAX_RECORD_BYTES
+            throw new RecordTooLargeException("it decompresses to more than " + BatchDecoder.MAX_RECORD_BYTES
                     + " bytes. Delete it with kafka-delete-records");
         }
         long endOffset = Math.min(picker.endOffset, picker.tooLargeOffset);
@@ -61,7 +60,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
                 if (!batch.isValid() && !records.isEmpty()) return false;
                 batch.ensureValid();
                 if (records.isEmpty()) codec = batch.compressionType();
-                if (!BatchRecords.forEach(batch, this::pick, this::onTooLarge)) return false;
+                if (!BatchDecoder.forEach(batch, this::pick, this::onTooLarge)) return false;
             }
             endOffset = batch.nextOffset();
             return next != null;

@@ -1,6 +1,6 @@
 package io.chronik.queues.retention;
 
-import io.chronik.admin.redrive.BatchRecords;
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -108,7 +108,7 @@ final class LogScan {
         for (RecordBatch batch : batches.batches()) {
             batch.ensureValid(); // Another replica may have it intact.
             List<Long> tooLarge = new ArrayList<>();
-            boolean goesOn = BatchRecords.forEach(batch, inRange, tooLarge::add);
+            boolean goesOn = BatchDecoder.forEach(batch, inRange, tooLarge::add);
             if (!LargeRecords.withoutValues(batch, tooLarge, dueHeaders).stream()
                             .allMatch(inRange)
                     || !goesOn) return false;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.deadletter.DeadLetter;
-import io.chronik.admin.record.BatchPieces;
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.queues.partition.DeadLetterRange;
@@ -187,7 +187,7 @@ class PartitionOutboxTest {
 
     @Test
     void aRecordThatWouldFillTheHeapIsNotDecompressed() {
-        SimpleRecord huge = new SimpleRecord(new byte[BatchPieces.MAX_RECORD_BYTES + 1]);
+        SimpleRecord huge = new SimpleRecord(new byte[BatchDecoder.MAX_RECORD_BYTES + 1]);
         topics.append(JOBS, Compression.lz4().build(), job(0), huge, job(2));
 
         reject(0, 2);

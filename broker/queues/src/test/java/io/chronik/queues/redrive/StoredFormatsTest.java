@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.chronik.admin.deadletter.DeadLetter;
-import io.chronik.admin.redrive.BatchRecords;
+import io.chronik.admin.record.BatchDecoder;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -80,7 +80,7 @@ class StoredFormatsTest {
                     .batches()
                     .iterator()
                     .next();
-            Throwable failure = catchThrowable(() -> BatchRecords.forEach(
+            Throwable failure = catchThrowable(() -> BatchDecoder.forEach(
                     batch,
                     record -> DeadLetter.of(record).map(DeadLetter::offset).orElse(0L) >= 0,
                     _ -> {}));

@@ -1,18 +1,14 @@
 package io.chronik.admin.group;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
@@ -99,20 +95,16 @@ public final class NextRecord {
     }
 
     private @Nullable Candidate firstCommitted(PartitionSource.Chunk piece, boolean stable, long endOffset) {
-        var ahead = new PriorityQueue<AbortedTransaction>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        ahead.addAll(piece.aborted());
-        Set<Long> aborted = new HashSet<>();
+        CommittedBatches committed = new CommittedBatches(piece.aborted());
         position = Math.max(position, piece.startOffset());
         for (MutableRecordBatch batch : piece.batches().batches()) {
             if (position >= endOffset) break;
-            while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset())
-                aborted.add(ahead.remove().producerId());
+            boolean isAborted = committed.isAborted(batch);
             Candidate next = null;
             if (batch.isControlBatch()) {
-                aborted.remove(batch.producerId());
                 Candidate first = undecided.remove(batch.producerId());
                 if (first != null && isCommit(batch)) next = first;
-            } else if (!batch.isTransactional() || (stable && !aborted.contains(batch.producerId()))) {
+            } else if (!batch.isTransactional() || (stable && !isAborted)) {
                 next = firstRecord(batch);
             } else if (!stable) {
                 undecided.computeIfAbsent(batch.producerId(), _ -> firstRecord(batch));

@@ -16,11 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decompresses a batch in pieces of whole records, because a small batch can decompress to more than the heap. Only a
 /// single record can be too large. Not thread-safe.
-public final class BatchPieces implements AutoCloseable {
-
-    /// The largest record that a node or a search index decompresses.
-    public static final int MAX_RECORD_BYTES = 32 << 20;
-
+final class BatchPieces {
     static final int PIECE_BYTES = 1 << 20;
 
     private static final int MAX_VARINT_BYTES = 5;
@@ -41,7 +37,7 @@ public final class BatchPieces implements AutoCloseable {
     private byte[] rest = new byte[0];
 
     /// @param onTooLarge gets the offset of each record that is left out, after all pieces before it were returned
-    public BatchPieces(DefaultRecordBatch batch, int maxRecordBytes, LongConsumer onTooLarge) {
+    BatchPieces(DefaultRecordBatch batch, int maxRecordBytes, LongConsumer onTooLarge) {
         this.baseOffset = batch.baseOffset();
         this.in = batch.recordInputStream(BufferSupplier.NO_CACHING);
         this.maxRecordBytes = maxRecordBytes;
@@ -51,7 +47,7 @@ public final class BatchPieces implements AutoCloseable {
     /// The next records, in an array that is never changed. Empty at the end of the batch.
     ///
     /// @param beforeLarge gets the size of a record that exceeds a piece, before its memory is allocated
-    public ByteBuffer next(IntConsumer beforeLarge) throws IOException {
+    ByteBuffer next(IntConsumer beforeLarge) throws IOException {
         while (!isClosed) {
             ByteBuffer piece = ByteBuffer.wrap(read());
             if (isClosed) return piece;
@@ -104,8 +100,7 @@ public final class BatchPieces implements AutoCloseable {
         return () -> Utils.closeQuietly(stream, "the records of a batch");
     }
 
-    @Override
-    public void close() {
+    void close() {
         if (isClosed) return;
         isClosed = true;
         if (cleanup == null) closing(in).run();

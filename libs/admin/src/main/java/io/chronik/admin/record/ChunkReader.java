@@ -23,6 +23,7 @@ final class ChunkReader {
     private final ScanStats stats;
     private final Search.Budget budget;
     private final CommittedBatches committed;
+    private final BatchDecoder decoder = new BatchDecoder();
     private int unpackedBytes;
 
     ChunkReader(PartitionSource.Chunk chunk, ScanStats stats, Search.Budget budget) {
@@ -52,49 +53,45 @@ final class ChunkReader {
             ByteBuffer stored = chunk.batches().buffer().slice(position, batch.sizeInBytes());
             position += batch.sizeInBytes();
             stats.bytes += batch.sizeInBytes();
-            long stop = GOES_ON;
-            if (committed.hasRecords(batch)) {
-                stop = batch.isCompressed()
-                        ? showCompressed(batch, wanted)
-                        : show(stored.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD), batch, 0, wanted);
-            }
+            long stop = committed.hasRecords(batch) ? showBatch(batch, stored, wanted) : GOES_ON;
             if (stop != GOES_ON) return stop;
             next = Math.min(end, batch.nextOffset());
         }
         return next;
     }
 
-    private long showCompressed(DefaultRecordBatch batch, Wanted wanted) {
+    private long showBatch(DefaultRecordBatch batch, ByteBuffer stored, Wanted wanted) {
         LongConsumer onTooLarge = offset -> {
             if (offset < wanted.from || offset >= wanted.end) return;
-            stats.bytes += BatchPieces.MAX_RECORD_BYTES;
+            stats.bytes += BatchDecoder.MAX_RECORD_BYTES;
             stats.tooLarge++;
         };
-        try (var pieces = new BatchPieces(batch, BatchPieces.MAX_RECORD_BYTES, onTooLarge)) {
+        try {
+            decoder.open(batch, stored, BatchDecoder.MAX_RECORD_BYTES, onTooLarge);
             for (int countedBytes = batch.sizeInBytes(); ; countedBytes = 0) {
-                ByteBuffer records = pieces.next(sizeBytes -> LargeDataException.check(sizeBytes, budget));
-                if (!records.hasRemaining()) return GOES_ON;
-                unpackedBytes = records.capacity();
-                long stop = show(records, batch, Math.max(0, records.remaining() - countedBytes), wanted);
+                if (!decoder.nextPiece(sizeBytes -> LargeDataException.check(sizeBytes, budget))) return GOES_ON;
+                if (batch.isCompressed()) unpackedBytes = decoder.array().length;
+                long stop = showPiece(Math.max(0, decoder.unreadBytes() - countedBytes), wanted);
                 if (stop != GOES_ON) return stop;
             }
         } catch (IOException e) {
-            throw new Failure("cannot decompress the batch at offset " + batch.baseOffset(), e);
+            throw new Failure("cannot decode the batch at offset " + batch.baseOffset(), e);
+        } finally {
+            decoder.release();
         }
     }
 
     /// `addedBytes` count only if a record is in the range, or a read that continues in a large batch would never
     /// get past what it has shown before.
-    private long show(ByteBuffer records, DefaultRecordBatch batch, int addedBytes, Wanted wanted) {
+    private long showPiece(int addedBytes, Wanted wanted) throws IOException {
         long next = GOES_ON;
-        while (records.hasRemaining()) {
-            RecordView record = RecordView.next(records, batch);
-            if (record.offset() >= wanted.end) return wanted.end;
-            if (record.offset() < wanted.from) continue;
+        while (decoder.nextInPiece()) {
+            if (decoder.offset() >= wanted.end) return wanted.end;
+            if (decoder.offset() < wanted.from) continue;
             if (next == GOES_ON) stats.bytes += addedBytes;
-            next = record.offset() + 1;
+            next = decoder.offset() + 1;
             stats.records++;
-            if (!wanted.visitor.test(record)) return next;
+            if (!wanted.visitor.test(decoder.view())) return next;
         }
         return stats.bytes >= wanted.enoughBytes ? next : GOES_ON;
     }

@@ -7,8 +7,9 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Tells which batches of a fetch response a `read_committed` consumer sees.
+/// Tells which batches of a fetch response a `read_committed` consumer sees. Ask about every batch, in order.
 public final class CommittedBatches {
     private final PriorityQueue<AbortedTransaction> ahead =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
@@ -18,13 +19,16 @@ public final class CommittedBatches {
         ahead.addAll(aborted);
     }
 
-    /// False for transaction markers, and for aborted and empty batches. Call it once for each batch, in order.
+    /// False for transaction markers, and for aborted and empty batches.
     public boolean hasRecords(DefaultRecordBatch batch) {
+        return !isAborted(batch) && !batch.isControlBatch() && batch.countOrNull() > 0;
+    }
+
+    /// Whether `batch` has the records of an aborted transaction.
+    public boolean isAborted(RecordBatch batch) {
         while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset())
             aborting.add(ahead.remove().producerId());
         if (batch.isControlBatch()) aborting.remove(batch.producerId());
-        return !batch.isControlBatch()
-                && batch.countOrNull() > 0
-                && !(batch.isTransactional() && aborting.contains(batch.producerId()));
+        return batch.isTransactional() && aborting.contains(batch.producerId());
     }
 }

@@ -7,8 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
@@ -29,26 +27,6 @@ record RecordView(
     @FunctionalInterface
     interface HeaderTest {
         boolean test(ByteRange name, @Nullable ByteRange value);
-    }
-
-    ///     length | attributes 1 | timestamp delta | offset delta | key | value | headers
-    static RecordView next(ByteBuffer in, DefaultRecordBatch batch) {
-        int size = ByteUtils.readVarint(in);
-        int end = in.position() + size;
-        in.get();
-        long created = batch.baseTimestamp() + ByteUtils.readVarlong(in);
-        long offset = batch.baseOffset() + ByteUtils.readVarint(in);
-        ByteRange key = ByteRange.next(in);
-        ByteRange value = ByteRange.next(in);
-        ByteRange headers = new ByteRange(in.array(), in.arrayOffset() + in.position(), in.arrayOffset() + end);
-        in.position(end);
-        return new RecordView(
-                offset,
-                batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : created,
-                key,
-                value,
-                headers,
-                false);
     }
 
     /// Wraps a consumer's record, and encodes its headers as they are in a batch.

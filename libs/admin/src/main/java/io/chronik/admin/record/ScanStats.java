@@ -10,6 +10,6 @@ final class ScanStats {
     /// An estimate of the heap that the matches occupy.
     long matchBytes;
 
-    /// The number of records skipped for exceeding [BatchPieces#MAX_RECORD_BYTES].
+    /// The number of records skipped for exceeding [BatchDecoder#MAX_RECORD_BYTES].
     int tooLarge;
 }

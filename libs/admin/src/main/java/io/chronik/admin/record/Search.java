@@ -112,8 +112,8 @@ public final class Search {
                 new Query(Filter.ALL, false, 1, shownBytes, decoding),
                 budget);
         if (page.tooLarge > 0)
-            throw new Failure("the record at offset " + offset
-                    + " decompresses to more than 32 MiB; read it with `chronik consume`");
+            throw new Failure("the record at offset " + offset + " decompresses to more than "
+                    + (BatchDecoder.MAX_RECORD_BYTES >> 20) + " MiB; read it with `chronik consume`");
         return page.records.stream().findFirst();
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.admin.redrive;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.redrive.RedriveCounts.Kind;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class Redrive {
         void read(PartitionSource.Chunk chunk) {
             try {
                 for (RecordBatch batch : chunk.batches().batches()) {
-                    if (!BatchRecords.forEach(batch, this::add, this::addTooLarge)) return;
+                    if (!BatchDecoder.forEach(batch, this::add, this::addTooLarge)) return;
                     nextOffset = Math.max(nextOffset, batch.nextOffset());
                 }
             } catch (KafkaException e) {

@@ -3,7 +3,6 @@ package io.chronik.admin.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.redrive.BatchRecords;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import java.nio.ByteBuffer;
@@ -12,12 +11,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BatchPiecesTest {
@@ -45,7 +48,7 @@ class BatchPiecesTest {
 
         // When
         List<ByteBuffer> visited = new ArrayList<>();
-        BatchRecords.forEach(batch.firstBatch(), record -> visited.add(record.value()), _ -> {});
+        BatchDecoder.forEach(batch.firstBatch(), record -> visited.add(record.value()), _ -> {});
         List<ByteBuffer> iterated = new ArrayList<>();
         for (RecordCursor cursor = cursor(batch, 0, written.length); cursor.next(); ) iterated.add(cursor.value());
 
@@ -57,7 +60,7 @@ class BatchPiecesTest {
     @Test
     void aQueryReadsABatchOfAnySizeAndFailsOnlyAtARecordThatIsTooLarge() {
         // Given
-        byte[] value = new byte[BatchPieces.MAX_RECORD_BYTES];
+        byte[] value = new byte[BatchDecoder.MAX_RECORD_BYTES];
         SimpleRecord[] written = new SimpleRecord[7];
         Arrays.setAll(written, i -> new SimpleRecord(i == 5 ? new byte[4 * value.length] : value));
         MemoryRecords batch = MemoryRecords.withRecords(Compression.lz4().build(), written);
@@ -66,6 +69,26 @@ class BatchPiecesTest {
         assertThat(offsets(cursor(batch, 0, 5))).containsExactly(0L, 1L, 2L, 3L, 4L);
         assertThat(offsets(cursor(batch, 6, 7))).containsExactly(6L);
         assertThatThrownBy(() -> offsets(cursor(batch, 4, 7))).hasMessageContainingAll("record 5", "128 MiB");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 1", "NONE, 3", "GZIP, 1", "GZIP, 3"})
+    void everyReaderRejectsABatchWithAWrongRecordCount(CompressionType codec, int count) {
+        // Given
+        SimpleRecord record = new SimpleRecord(new byte[1]);
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.of(codec).build(), record, record);
+        ByteBuffer bytes = batch.buffer().putInt(DefaultRecordBatch.RECORDS_COUNT_OFFSET, count);
+        int checkedFrom = DefaultRecordBatch.CRC_OFFSET + Integer.BYTES;
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.duplicate().position(checkedFrom));
+        bytes.putInt(DefaultRecordBatch.CRC_OFFSET, (int) crc.getValue());
+
+        // Then
+        assertThatThrownBy(() -> BatchDecoder.forEach(batch.firstBatch(), _ -> true, _ -> {}))
+                .isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(() -> offsets(cursor(batch, 0, 2))).hasMessageContaining("cannot be decoded");
+        assertThatThrownBy(() -> new MemoryLog(0).add(batch).search("absent", false, 10))
+                .hasMessageContaining("cannot decode the batch at offset 0");
     }
 
     private static RecordCursor cursor(MemoryRecords batch, long start, long end) {

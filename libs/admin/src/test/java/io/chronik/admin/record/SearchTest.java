@@ -207,7 +207,7 @@ class SearchTest {
     @Test
     void aRecordThatDecompressesToTooMuchIsCountedAndSkipped() {
         MemoryLog log = new MemoryLog(0)
-                .add(Compression.gzip().build(), new SimpleRecord(new byte[BatchPieces.MAX_RECORD_BYTES]))
+                .add(Compression.gzip().build(), new SimpleRecord(new byte[BatchDecoder.MAX_RECORD_BYTES]))
                 .add(Compression.NONE, record(1, "small"));
 
         Search.Page page = log.search("", false, 10);
@@ -224,7 +224,7 @@ class SearchTest {
         SimpleRecord[] records = new SimpleRecord[400];
         byte[] filler = new byte[100_000];
         Arrays.setAll(records, i -> new SimpleRecord(i % 133 == 0 ? "wanted".getBytes(UTF_8) : filler));
-        records[200] = new SimpleRecord(new byte[BatchPieces.MAX_RECORD_BYTES]);
+        records[200] = new SimpleRecord(new byte[BatchDecoder.MAX_RECORD_BYTES]);
         MemoryLog log = new MemoryLog(0).add(Compression.zstd().build(), records);
 
         // When

@@ -1,6 +1,6 @@
 package io.chronik.tiers.restore.time;
 
-import io.chronik.admin.redrive.BatchRecords;
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.tiers.restore.load.CopyReader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -60,7 +60,7 @@ final class HiddenRecords implements CopyReader.BlockSink {
         if (batch.maxTimestamp() <= timeMs) return true;
         return batch.baseOffset() <= endOffset
                 && (batch.maxTimestamp() > copiedMs
-                        || !BatchRecords.forEach(batch, record -> record.timestamp() > timeMs, _ -> {}));
+                        || !BatchDecoder.forEach(batch, record -> record.timestamp() > timeMs, _ -> {}));
     }
 
     List<JoinedCopy.Gap> offsets() {

@@ -2,35 +2,28 @@ package io.chronik.admin.link.verify;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.link.verify.RecordDigest.Visibility;
+import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/// Turns the batches of one fetch response into digests. It streams each record through a small buffer, because it
-/// runs in a node, and a small batch may decompress to more than the node's memory.
+/// Turns the batches of one fetch response into digests. It must compare records of any size within a node's memory,
+/// so it streams each through a small buffer, where a `BatchDecoder` would hold it whole.
 final class BatchDigester {
     /// Bounds a chunk to about 2 MB on the wire.
     static final int MAX_RECORDS = 50_000;
 
-    private final PriorityQueue<AbortedTransaction> ahead =
-            new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-    private final Set<Long> aborting = new HashSet<>();
     private final List<RecordDigest> digests = new ArrayList<>();
     private final byte[] buffer = new byte[8 << 10];
     private final long from;
@@ -44,24 +37,16 @@ final class BatchDigester {
     /// The records in `[from, end)`. `isStable` says that the batches were fetched with `read_committed`.
     static ClusterReader.Chunk digest(PartitionSource.Chunk fetched, boolean isStable, long from, long end) {
         BatchDigester digester = new BatchDigester(Math.max(from, fetched.startOffset()), end);
-        digester.ahead.addAll(fetched.aborted());
+        CommittedBatches committed = new CommittedBatches(fetched.aborted());
         long next = end;
         for (MutableRecordBatch any : fetched.batches().batches()) {
             if (!(any instanceof DefaultRecordBatch batch))
                 throw new Failure("offset " + any.lastOffset() + " has a message format older than Kafka 0.11");
-            next = Math.min(end, digester.add(batch, isStable ? digester.visibility(batch) : Visibility.UNDECIDED));
+            Visibility decided = committed.isAborted(batch) ? Visibility.ABORTED : Visibility.VISIBLE;
+            next = Math.min(end, digester.add(batch, isStable ? decided : Visibility.UNDECIDED));
             if (next == end || digester.digests.size() == MAX_RECORDS) break;
         }
         return new ClusterReader.Chunk(fetched.startOffset(), Math.max(next, from + 1), digester.digests);
-    }
-
-    private Visibility visibility(DefaultRecordBatch batch) {
-        while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset())
-            aborting.add(ahead.remove().producerId());
-        if (batch.isControlBatch()) aborting.remove(batch.producerId());
-        return batch.isTransactional() && aborting.contains(batch.producerId())
-                ? Visibility.ABORTED
-                : Visibility.VISIBLE;
     }
 
     /// Returns the offset to continue at.

@@ -51,6 +51,7 @@ public final class HitReader {
 
     /// Returns the first offset that the fetch does not cover.
     private static long visit(RecordCursor cursor, NavigableSet<Long> offsets, Consumer<RecordCursor> consumer) {
+        cursor.skipLargeRecords(_ -> {}); // They are not in the index.
         long last = Objects.requireNonNullElse(offsets.lower(cursor.nextOffset()), -1L);
         while (cursor.next() && cursor.offset() <= last) {
             if (offsets.contains(cursor.offset())) consumer.accept(cursor);

@@ -1,0 +1,233 @@
+package io.chronik.admin.record;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecord;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
+
+/// Decodes the records of a batch for every reader outside the log, without copying them or allocating for each. The
+/// accessors describe the current record. Not thread-safe.
+///
+///     length | attributes 1 | timestamp delta | offset delta | key length, key | value length, value | headers
+public class BatchDecoder {
+    /// The largest record that a node or a search index decompresses. Either may have a heap of only 128 MiB.
+    public static final int MAX_RECORD_BYTES = 32 << 20;
+
+    /// The same for a query, which cannot leave a record out, and whose process holds nothing else.
+    protected static final int MAX_QUERY_RECORD_BYTES = 128 << 20;
+
+    private @Nullable BatchPieces pieces;
+    private ByteBuffer records = ByteBuffer.allocate(0);
+    private int recordsLeft;
+    private long baseOffset;
+    private long baseTimestampMs;
+    private boolean hasAppendTime;
+
+    private int recordPosition;
+    private long offset;
+    private long timestampMs;
+    private int keyStart;
+    private int keyLength;
+    private int valueStart;
+    private int valueLength;
+    private int headersStart;
+
+    /// Passes the records to `visitor`, each in a buffer of its own, until it returns false, and the offsets of those
+    /// that are too large to `onTooLarge`. Returns whether the end of the batch was reached. A control batch has no
+    /// records.
+    ///
+    /// @throws CorruptRecordException if the batch cannot be read
+    public static boolean forEach(RecordBatch any, Predicate<Record> visitor, LongConsumer onTooLarge) {
+        if (!(any instanceof DefaultRecordBatch batch) || batch.isControlBatch() || batch.countOrNull() == 0)
+            return true;
+        BatchDecoder decoder = new BatchDecoder();
+        try {
+            decoder.open(batch, null, Math.max(MAX_RECORD_BYTES, batch.sizeInBytes()), onTooLarge);
+            while (decoder.nextPiece(_ -> {})) {
+                while (decoder.nextInPiece()) if (!visitor.test(decoder.detached(batch))) return false;
+            }
+            return true;
+        } catch (IOException
+                | KafkaException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException
+                | BufferUnderflowException e) {
+            throw new CorruptRecordException("the batch at offset " + batch.baseOffset() + " is corrupt", e);
+        } finally {
+            decoder.release();
+        }
+    }
+
+    /// Moves to the start of `batch`, once the batch before has been read to its end.
+    ///
+    /// @param stored the batch's bytes on the heap. If it is not compressed, they are its only piece.
+    /// @param onTooLarge gets the offset of each record that is left out for exceeding `maxRecordBytes`
+    protected final void open(
+            DefaultRecordBatch batch, @Nullable ByteBuffer stored, int maxRecordBytes, LongConsumer onTooLarge) {
+        recordsLeft = batch.countOrNull();
+        baseOffset = batch.baseOffset();
+        hasAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        baseTimestampMs = hasAppendTime ? batch.maxTimestamp() : batch.baseTimestamp();
+        if (stored != null && !batch.isCompressed()) {
+            pieces = null;
+            records = stored.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+            return;
+        }
+        pieces = new BatchPieces(batch, maxRecordBytes, largeOffset -> {
+            recordsLeft--;
+            onTooLarge.accept(largeOffset);
+        });
+    }
+
+    /// Moves to the next [piece][BatchPieces#next], once all records of this one have been read. Returns false at the
+    /// end of the batch.
+    protected final boolean nextPiece(IntConsumer beforeLarge) throws IOException {
+        if (pieces != null) records = pieces.next(beforeLarge);
+        if (records.hasRemaining()) return true;
+        if (recordsLeft != 0) throw new IOException("the number of records differs from the batch's header");
+        return false;
+    }
+
+    /// Moves to the next record, and returns false at the end of the piece.
+    protected final boolean nextInPiece() throws IOException {
+        if (!records.hasRemaining()) return false;
+        if (--recordsLeft < 0) throw new IOException("there are bytes after the last record");
+        try {
+            recordPosition = records.position();
+            int end = ByteUtils.readVarint(records) + records.position();
+            records.get(); // The attributes are unused.
+            long timestampDelta = ByteUtils.readVarlong(records);
+            timestampMs = hasAppendTime ? baseTimestampMs : baseTimestampMs + timestampDelta;
+            offset = baseOffset + ByteUtils.readVarint(records);
+            keyLength = ByteUtils.readVarint(records);
+            keyStart = skip(keyLength);
+            valueLength = ByteUtils.readVarint(records);
+            valueStart = skip(valueLength);
+            headersStart = skip(0);
+            if (records.position() >= end) throw new IOException("a field is longer than its record");
+            records.position(end);
+            return true;
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            throw new IOException("a record is malformed", e);
+        }
+    }
+
+    /// Returns where the skipped bytes start in the array.
+    private int skip(int length) {
+        int position = records.position();
+        if (length > 0) records.position(position + length);
+        return records.arrayOffset() + position;
+    }
+
+    /// The bytes of the piece after the current record.
+    int unreadBytes() {
+        return records.remaining();
+    }
+
+    /// Frees the codec of a batch that is not read to its end.
+    void release() {
+        if (pieces != null) pieces.close();
+    }
+
+    public long offset() {
+        return offset;
+    }
+
+    /// -1 if the record has no timestamp.
+    public long timestampMs() {
+        return timestampMs;
+    }
+
+    /// The array that holds the key and the value. It is never changed, so it stays valid after [#nextPiece].
+    public byte[] array() {
+        return records.array();
+    }
+
+    public int keyStart() {
+        return keyStart;
+    }
+
+    /// -1 for a null key.
+    public int keyLength() {
+        return keyLength;
+    }
+
+    public int valueStart() {
+        return valueStart;
+    }
+
+    /// -1 for a tombstone.
+    public int valueLength() {
+        return valueLength;
+    }
+
+    public @Nullable ByteBuffer key() {
+        return keyLength < 0
+                ? null
+                : ByteBuffer.wrap(array(), keyStart, keyLength).slice();
+    }
+
+    public @Nullable ByteBuffer value() {
+        return valueLength < 0
+                ? null
+                : ByteBuffer.wrap(array(), valueStart, valueLength).slice();
+    }
+
+    public boolean hasHeaders() {
+        return array()[headersStart] != 0;
+    }
+
+    public List<Header> headers() {
+        if (!hasHeaders()) return List.of();
+        ByteBuffer in = ByteBuffer.wrap(array()).position(headersStart);
+        List<Header> headers = new ArrayList<>();
+        for (int left = ByteUtils.readVarint(in); left > 0; left--)
+            headers.add(new RecordHeader(requireNonNull(field(in)), field(in)));
+        return headers;
+    }
+
+    private static @Nullable ByteBuffer field(ByteBuffer in) {
+        int length = ByteUtils.readVarint(in);
+        if (length < 0) return null;
+        ByteBuffer field = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return field;
+    }
+
+    /// The current record, which stays valid when the decoder moves on.
+    RecordView view() {
+        return new RecordView(
+                offset,
+                timestampMs,
+                keyLength < 0 ? null : new ByteRange(array(), keyStart, keyStart + keyLength),
+                valueLength < 0 ? null : new ByteRange(array(), valueStart, valueStart + valueLength),
+                new ByteRange(array(), headersStart, records.arrayOffset() + records.position()),
+                false);
+    }
+
+    /// The current record, without a reference to the other records of its piece.
+    private Record detached(DefaultRecordBatch batch) {
+        ByteBuffer record = records.slice(recordPosition, records.position() - recordPosition);
+        if (record.remaining() < records.capacity())
+            record = ByteBuffer.allocate(record.remaining()).put(record).flip();
+        return DefaultRecord.readFrom(
+                record, baseOffset, batch.baseTimestamp(), batch.baseSequence(), hasAppendTime ? timestampMs : null);
+    }
+}
