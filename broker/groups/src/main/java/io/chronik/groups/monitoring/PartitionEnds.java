@@ -115,7 +115,7 @@ final class PartitionEnds implements AutoCloseable {
                 int node = image.partition(partition).orElseThrow().leader();
                 ask(node, leader -> {
                     search.next.search(
-                            isolation -> new LeaderClient(leader.nodeClient(), leader.node(), isolation)
+                            isolation -> new LeaderClient(leader.transport(), leader.node(), isolation)
                                     .log(partition, Duration.ZERO),
                             ends.getOrDefault(partition, 0L),
                             hasTime);

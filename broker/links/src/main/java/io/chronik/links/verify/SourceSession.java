@@ -12,8 +12,8 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.NetworkException;
-import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 
 /// The clients with which a node reads one source. Not thread-safe.
 final class SourceSession implements AutoCloseable {
@@ -52,9 +52,9 @@ final class SourceSession implements AutoCloseable {
         return reader;
     }
 
-    private FetchResponse fetch(Node broker, FetchRequest.Builder request) {
+    private AbstractResponse fetch(Node broker, AbstractRequest.Builder<?> request) {
         try {
-            return (FetchResponse) client.call(broker, request, TIMEOUT_MS);
+            return client.call(broker, request, TIMEOUT_MS);
         } catch (SourceFailure e) {
             throw new Failure(String.valueOf(e.getMessage()), new NetworkException(e.getMessage()));
         }

@@ -12,12 +12,6 @@ public interface PartitionSource {
     /// batch even if it exceeds `maxBytes`, and none at the end of the log.
     Chunk read(long offset, int maxBytes);
 
-    /// What `CORRUPT_MESSAGE` means for a fetch at `offset`. Retrying does not help.
-    static String lostRecords(long offset) {
-        return "records at or after offset " + offset
-                + " are damaged and have no intact copy; on a Chronik cluster, `chronik cluster health` names them";
-    }
-
     /// `batches` are on the heap. Readers must skip the `aborted` transactions, and the deleted records below
     /// `startOffset`.
     record Chunk(MemoryRecords batches, List<AbortedTransaction> aborted, long startOffset) {}

@@ -1,12 +1,14 @@
 package io.chronik.admin.scan;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
+import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.record.LeaderRequest;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.admin.record.Retries;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
@@ -21,24 +23,20 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
-import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.requests.ListOffsetsResponse;
 
 /// Reads a cluster as a Kafka client, from the leaders of the partitions. It connects on first use, and has one
 /// connection to a node for each thread that reads from it at the same time.
@@ -68,7 +66,7 @@ public final class ClusterSource implements TopicSource {
     public ClusterSource(Map<String, Object> properties, Duration patience) {
         connections = new Connections(properties);
         leaders = new Leaders(connections);
-        retries = new Retries(patience);
+        retries = new Retries(patience, RetriableException.class);
         registryConnection = new RegistryConnection(properties);
         registry = new RegistryClient(registryConnection::send);
     }
@@ -138,8 +136,7 @@ public final class ClusterSource implements TopicSource {
 
     private List<OffsetRange> narrow(Node leader, TimeLimits limits) {
         var request = new DescribeClusterRequest.Builder(TimeLimits.EXTENSION.request(limits));
-        var response =
-                connections.send(leader, request, DescribeClusterResponse.class).data();
+        var response = ((DescribeClusterResponse) connections.send(leader, request)).data();
         // SQL has failed on the leader, which still serves the records.
         if (response.errorCode() == Errors.UNKNOWN_SERVER_ERROR.code()) return limits.ranges();
         NodeClient.check(response.errorCode(), response.errorMessage(), "the topic " + limits.topic());
@@ -204,48 +201,33 @@ public final class ClusterSource implements TopicSource {
 
     private void listOffsets(
             Node leader, SourceTopic topic, List<Integer> partitions, long timestamp, Map<Integer, Long> into) {
-        var asked = new ListOffsetsTopic().setName(topic.name());
-        for (int partition : partitions)
-            asked.partitions()
-                    .add(new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp));
-        var request = ListOffsetsRequest.Builder.forConsumer(true, IsolationLevel.READ_COMMITTED)
-                .setTargetTimes(List.of(asked));
-        for (var response : connections
-                .send(leader, request, ListOffsetsResponse.class)
-                .topics()
-                .getFirst()
-                .partitions()) {
-            NodeClient.check(response.errorCode(), null, "partition " + response.partitionIndex());
-            into.put(response.partitionIndex(), response.offset());
+        List<TopicPartition> asked = partitions.stream()
+                .map(partition -> new TopicPartition(topic.name(), partition))
+                .toList();
+        for (var found : LeaderRequest.offsets(asked, timestamp, READ_COMMITTED)
+                .send(connections, leader)
+                .values()) {
+            NodeClient.check(found.errorCode(), null, "partition " + found.partitionIndex());
+            into.put(found.partitionIndex(), found.offset());
         }
     }
 
     private PartitionSource.Chunk fetch(SourceTopic topic, OffsetRange range, int maxBytes) {
-        var partition = new TopicPartition(topic.name(), range.partition());
-        var asked = new FetchRequest.PartitionData(topic.id(), range.start(), -1, maxBytes, Optional.empty());
-        // By topic id, so that a topic that is deleted and created again is never read as one.
-        var request = FetchRequest.Builder.forConsumer(
-                        ApiKeys.FETCH.latestVersion(), FETCH_WAIT_MS, 1, Map.of(partition, asked))
-                .isolationLevel(IsolationLevel.READ_COMMITTED)
-                .setMaxBytes(maxBytes);
-        var whole = connections
-                .send(leaders.of(topic, range.partition()), request, FetchResponse.class)
-                .data();
-        Errors.forCode(whole.errorCode()).maybeThrow();
-        if (whole.responses().isEmpty()) throw new Retries.Throttled(whole.throttleTimeMs());
-        var response = whole.responses().getFirst().partitions().getFirst();
-        if (response.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
-            throw new OffsetOutOfRangeException(
-                    "offset " + range.start() + " is no longer in the log; retention or a deletion has removed it");
+        var partition = new TopicIdPartition(topic.id(), range.partition(), topic.name());
+        try {
+            PartitionSource.Chunk chunk = LeaderRequest.fetch(
+                            partition, range.start(), maxBytes, READ_COMMITTED, FETCH_WAIT_MS)
+                    .send(connections, leaders.of(topic, range.partition()))
+                    .orElseThrow(() -> new OffsetOutOfRangeException("offset " + range.start()
+                            + " is no longer in the log; retention or a deletion has removed it"))
+                    .chunk();
+            // Otherwise an empty response would pass for the end of the range.
+            if (chunk.batches().sizeInBytes() == 0)
+                throw Errors.OFFSET_NOT_AVAILABLE.exception("offset " + range.start() + " is not available");
+            return chunk;
+        } catch (CorruptRecordException lost) {
+            // Kafka counts this as retriable, but retrying does not help.
+            throw new Failure(String.valueOf(lost.getMessage()));
         }
-        if (response.errorCode() == Errors.CORRUPT_MESSAGE.code())
-            throw new Failure(PartitionSource.lostRecords(range.start()));
-        Errors.forCode(response.errorCode()).maybeThrow();
-        MemoryRecords batches = (MemoryRecords) FetchResponse.recordsOrFail(response);
-        // Otherwise an empty response would pass for the end of the range.
-        if (batches.sizeInBytes() == 0)
-            throw Errors.OFFSET_NOT_AVAILABLE.exception("offset " + range.start() + " is not available");
-        return new PartitionSource.Chunk(
-                batches, requireNonNullElse(response.abortedTransactions(), List.of()), response.logStartOffset());
     }
 }

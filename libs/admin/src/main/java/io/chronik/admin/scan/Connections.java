@@ -4,6 +4,7 @@ import static org.apache.kafka.clients.admin.AdminClientConfig.BOOTSTRAP_SERVERS
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
+import io.chronik.admin.record.LeaderRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.utils.Utils;
 
 /// A pool of clients that grows to the number of concurrent requests. Thread-safe.
-final class Connections implements AutoCloseable {
+final class Connections implements LeaderRequest.Transport, AutoCloseable {
     private final Map<String, Object> properties;
     private final List<Node> bootstrap = new ArrayList<>();
     private final Deque<NodeClient> idle = new ArrayDeque<>();
@@ -34,10 +35,10 @@ final class Connections implements AutoCloseable {
     }
 
     /// Sends to a bootstrap server. After a failure, the next request goes to the next one.
-    <T extends AbstractResponse> T sendToAny(AbstractRequest.Builder<?> request, Class<T> responseType) {
+    AbstractResponse sendToAny(AbstractRequest.Builder<?> request) {
         Node server = bootstrap.get(Math.floorMod(failedBootstraps.get(), bootstrap.size()));
         try {
-            return send(server, request, responseType);
+            return send(server, request);
         } catch (Failure e) {
             if (!(e.getCause() instanceof NetworkException)) throw e;
             failedBootstraps.incrementAndGet();
@@ -45,11 +46,12 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    <T extends AbstractResponse> T send(Node node, AbstractRequest.Builder<?> request, Class<T> responseType) {
+    @Override
+    public AbstractResponse send(Node node, AbstractRequest.Builder<?> request) {
         NodeClient client = take();
         boolean isReusable = false;
         try {
-            T response = client.send(node, request, responseType);
+            AbstractResponse response = client.send(node, request, AbstractResponse.class);
             isReusable = true;
             // The client would count the pause against the timeout of its next request.
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(response.throttleTimeMs()));

@@ -89,7 +89,7 @@ final class Leaders {
 
     private MetadataResponse metadata(MetadataRequestData request) {
         request.setAllowAutoTopicCreation(false).setIncludeTopicAuthorizedOperations(true);
-        return connections.sendToAny(new MetadataRequest.Builder(request), MetadataResponse.class);
+        return (MetadataResponse) connections.sendToAny(new MetadataRequest.Builder(request));
     }
 
     private static SourceTopic describe(MetadataResponseTopic topic) {

@@ -265,13 +265,13 @@ class AimedMutantsTest {
                         "server.partitions.LostReplicaReportTest",
                         "aReplicaThatHasBecomeTheLastInSyncDecidesAgain"),
                 aimed(
-                        mutant("two logs without fsync are believed", "LogComparison", "? all :", "? 2 :"),
+                        mutant("two logs without fsync are believed", "partitions/LogComparison", "? all :", "? 2 :"),
                         ELECTION,
                         "withoutFsyncTheCandidateThatKeptItsPowerIsWaitedFor"),
                 aimed(
                         mutant(
                                 "waiting makes an election unclean",
-                                "LogComparison",
+                                "partitions/LogComparison",
                                 "hasWaited && uncleanAllowed.test(topic)",
                                 "hasWaited"),
                         ELECTION,

@@ -27,10 +27,15 @@ class ElectionMutantsTest {
                         "before.get().epoch() == process.cleanEpoch()",
                         "true",
                         1_000_006L),
-                mutant("the first candidate that returns leads", "LogComparison", "Math.min(2, all)", "1", 1_000_057L),
+                mutant(
+                        "the first candidate that returns leads",
+                        "partitions/LogComparison",
+                        "Math.min(2, all)",
+                        "1",
+                        1_000_057L),
                 mutant(
                         "the shorter log wins",
-                        "LogComparison",
+                        "partitions/LogComparison",
                         ".thenComparingLong(LogEnd::endOffset)",
                         ".thenComparingLong(log -> -log.endOffset())",
                         1_000_017L),

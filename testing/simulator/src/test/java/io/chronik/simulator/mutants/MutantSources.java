@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class MutantSources {
     /// Modules that the simulation does not run.
     private static final List<String> NOT_SIMULATED =
-            List.of("admin", "bench", "cli", "commands", "console", "junit", "protocol", "search", "sql");
+            List.of("bench", "cli", "commands", "console", "junit", "protocol", "search", "sql");
 
     private static final List<Path> SOURCES = sources();
 

@@ -106,7 +106,7 @@ final class QueueMutants {
                     0L),
             mutant(
                     "a dead letter is written with acks=1",
-                    "PeerTopicClient",
+                    "LeaderRequest",
                     "setAcks((short) -1)",
                     "setAcks((short) 1)",
                     0L),

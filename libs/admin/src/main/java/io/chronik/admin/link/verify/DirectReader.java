@@ -1,6 +1,5 @@
 package io.chronik.admin.link.verify;
 
-import static java.util.Objects.requireNonNullElse;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
@@ -9,7 +8,11 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.LeaderClient;
+import io.chronik.admin.record.LeaderRequest.Fetched;
+import io.chronik.admin.record.LeaderRequest.Transport;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.admin.record.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -30,18 +32,12 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
@@ -49,27 +45,18 @@ public final class DirectReader implements ClusterReader {
     /// For records that a broker must load first.
     private static final int LOAD_WAIT_MS = 2_000;
     /// Long enough for Kafka to replace a leader that was killed.
-    private static final Duration RETRY_TIME = Duration.ofSeconds(15);
-
-    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
+    private static final Retries RETRIES = new Retries(Duration.ofSeconds(15), RetriableException.class);
     /// The protocol types of groups that commit offsets. A group that never had members has none.
     private static final Set<String> CONSUMERS = Set.of("consumer", "streams", "");
 
-    /// The last Fetch version that identifies topics by name.
-    private static final short FETCH_VERSION = 12;
-
-    /// Sends a request to one broker. A `Failure` with a retriable cause is retried.
-    public interface Fetcher {
-        FetchResponse send(Node broker, FetchRequest.Builder request);
-    }
-
     private final Admin admin;
-    private final Fetcher fetcher;
+    private final Transport transport;
     private final Map<TopicPartition, Node> leaders = new HashMap<>();
 
-    public DirectReader(Admin admin, Fetcher fetcher) {
+    /// `transport` carries the fetches. Its `Failure`s with a retriable cause are retried.
+    public DirectReader(Admin admin, Transport transport) {
         this.admin = admin;
-        this.fetcher = fetcher;
+        this.transport = transport;
     }
 
     @Override
@@ -153,37 +140,32 @@ public final class DirectReader implements ClusterReader {
 
     @Override
     public Chunk read(TopicPartition partition, long from, long end) {
-        long deadlineNs = System.nanoTime() + RETRY_TIME.toNanos();
-        while (true) {
+        return RETRIES.run(() -> {
             try {
                 return readOnce(partition, from, end);
             } catch (Failure e) {
-                if (!(e.getCause() instanceof RetriableException) || System.nanoTime() - deadlineNs > 0) throw e;
                 leaders.clear();
-                LockSupport.parkNanos(RETRY_BACKOFF.toNanos());
+                throw e;
             }
-        }
+        });
     }
 
     /// Both isolation levels return the same batches. Only `read_committed` says which of them are aborted, and only
     /// `read_uncommitted` returns those above the last stable offset.
     private Chunk readOnce(TopicPartition partition, long from, long end) {
-        PartitionData fetched = fetch(partition, from, READ_COMMITTED, 0);
-        boolean isStable = from < fetched.lastStableOffset();
-        if (!isStable || FetchResponse.recordsSize(fetched) == 0)
+        Optional<Fetched> fetched = fetch(partition, from, READ_COMMITTED, 0);
+        boolean isStable = fetched.isPresent() && from < fetched.get().lastStableOffset();
+        if (!isStable || fetched.orElseThrow().chunk().batches().sizeInBytes() == 0)
             fetched = fetch(partition, from, isStable ? READ_COMMITTED : READ_UNCOMMITTED, LOAD_WAIT_MS);
-        if (fetched.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+        if (fetched.isEmpty()) {
             long start =
                     AdminResults.resultFor(partition, new Offsets(admin, READ_UNCOMMITTED).starts(List.of(partition)));
             return new Chunk(start, from < start ? Math.min(start, end) : end, List.of());
         }
-        NodeClient.check(fetched.errorCode(), null, partition);
         // A new leader's high watermark may be behind that of the previous one for a moment.
-        if (from >= fetched.highWatermark()) NodeClient.check(Errors.OFFSET_NOT_AVAILABLE.code(), null, partition);
-        var batches = new PartitionSource.Chunk(
-                (MemoryRecords) FetchResponse.recordsOrFail(fetched),
-                requireNonNullElse(fetched.abortedTransactions(), List.of()),
-                fetched.logStartOffset());
+        if (from >= fetched.get().highWatermark())
+            NodeClient.check(Errors.OFFSET_NOT_AVAILABLE.code(), null, partition);
+        PartitionSource.Chunk batches = fetched.get().chunk();
         if (!batches.batches().batches().iterator().hasNext()) {
             String problem = partition + " returns no records from offset " + from + " on, although its log goes on";
             throw new Failure(problem, new OffsetNotAvailableException(problem));
@@ -191,15 +173,8 @@ public final class DirectReader implements ClusterReader {
         return BatchDigester.digest(batches, isStable, from, end);
     }
 
-    private PartitionData fetch(TopicPartition partition, long from, IsolationLevel isolation, int waitMs) {
-        var wanted = new FetchRequest.PartitionData(Uuid.ZERO_UUID, from, -1, FETCH_BYTES, Optional.empty());
-        var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, waitMs, 1, Map.of(partition, wanted))
-                .isolationLevel(isolation)
-                .setMaxBytes(FETCH_BYTES);
-        FetchResponseData response = fetcher.send(leader(partition), request).data();
-        NodeClient.check(response.errorCode(), null, partition);
-        if (response.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
-        return response.responses().getFirst().partitions().getFirst();
+    private Optional<Fetched> fetch(TopicPartition partition, long from, IsolationLevel isolation, int waitMs) {
+        return new LeaderClient(transport, leader(partition), isolation).fetch(partition, from, FETCH_BYTES, waitMs);
     }
 
     private Node leader(TopicPartition partition) {
