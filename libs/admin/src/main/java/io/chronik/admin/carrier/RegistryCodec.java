@@ -2,22 +2,19 @@ package io.chronik.admin.carrier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.extension.Codec;
+import io.chronik.admin.extension.Extension;
+import io.chronik.base.Tags;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.common.protocol.Message;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// Encodes registry requests and responses as a tagged field of DescribeCluster. Other brokers ignore the field.
 ///
@@ -27,36 +24,18 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 ///
 /// The readers throw `BufferUnderflowException` for malformed bytes, and never allocate a claimed length.
 public final class RegistryCodec {
+    public static final Extension<RegistryRequest, RegistryResponse> EXTENSION = new Extension<>(
+            Tags.REGISTRY,
+            "the schema registry",
+            new Codec.Binary<>(RegistryCodec::writeRequest, RegistryCodec::readRequest),
+            new Codec.Binary<>(RegistryCodec::writeResponse, RegistryCodec::readResponse));
+
     /// Bounds the objects that a small request can make a node allocate.
     private static final int MAX_ELEMENTS = 4_096;
 
     private RegistryCodec() {}
 
-    @FunctionalInterface
-    public interface Content {
-        void writeTo(DataOutput out) throws IOException;
-    }
-
-    /// Adds a tagged field to `message`, and returns `message`.
-    public static <T extends Message> T withField(T message, int tag, Content content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            content.writeTo(new DataOutputStream(bytes));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        message.unknownTaggedFields().add(new RawTaggedField(tag, bytes.toByteArray()));
-        return message;
-    }
-
-    public static Optional<ByteBuffer> field(Message message, int tag) {
-        return message.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == tag)
-                .findFirst()
-                .map(field -> ByteBuffer.wrap(field.data()));
-    }
-
-    public static void write(DataOutput out, RegistryRequest request) throws IOException {
+    public static void writeRequest(RegistryRequest request, DataOutput out) throws IOException {
         writeString(out, request.method());
         writeStrings(out, request.path());
         out.writeInt(request.query().size());
@@ -81,7 +60,7 @@ public final class RegistryCodec {
         return new RegistryRequest(method, path, query, readString(in));
     }
 
-    public static void write(DataOutput out, RegistryResponse response) throws IOException {
+    public static void writeResponse(RegistryResponse response, DataOutput out) throws IOException {
         out.writeInt(response.status());
         writeString(out, response.body());
     }

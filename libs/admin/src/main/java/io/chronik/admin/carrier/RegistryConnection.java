@@ -3,10 +3,8 @@ package io.chronik.admin.carrier;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.extension.BootstrapConnection;
-import io.chronik.base.Tags;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -34,8 +32,7 @@ public final class RegistryConnection implements AutoCloseable {
     ///
     /// @throws Failure if no broker responds, authentication fails, or the broker [has no registry][#isUnsupported]
     public synchronized RegistryResponse send(RegistryRequest request) {
-        DescribeClusterRequestData carrier = RegistryCodec.withField(
-                new DescribeClusterRequestData(), Tags.REGISTRY, out -> RegistryCodec.write(out, request));
+        DescribeClusterRequestData carrier = RegistryCodec.EXTENSION.request(request);
         try {
             boolean isRead = request.method().equals("GET");
             return responseIn(isRead ? connection.sendToAny(carrier) : connection.sendOnce(carrier));
@@ -46,8 +43,7 @@ public final class RegistryConnection implements AutoCloseable {
 
     private RegistryResponse responseIn(DescribeClusterResponseData carrier) {
         NodeClient.check(carrier.errorCode(), carrier.errorMessage(), "the schema registry at " + connection.address());
-        ByteBuffer field = RegistryCodec.field(carrier, Tags.REGISTRY).orElseThrow(this::noRegistry);
-        return RegistryCodec.readResponse(field);
+        return RegistryCodec.EXTENSION.responseIn(carrier).orElseThrow(this::noRegistry);
     }
 
     private Failure noRegistry() {

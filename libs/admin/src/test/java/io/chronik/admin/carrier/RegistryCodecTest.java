@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.chronik.base.Tags;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Random;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.junit.jupiter.api.Test;
 
 class RegistryCodecTest {
@@ -23,15 +21,15 @@ class RegistryCodecTest {
     void requestsAndResponsesSurviveARoundTrip() {
         RegistryResponse response = new RegistryResponse(404, "é".repeat(70_000));
 
-        assertThat(RegistryCodec.readRequest(encoded(out -> RegistryCodec.write(out, REQUEST))))
-                .isEqualTo(REQUEST);
-        assertThat(RegistryCodec.readResponse(encoded(out -> RegistryCodec.write(out, response))))
+        assertThat(RegistryCodec.readRequest(encodedRequest())).isEqualTo(REQUEST);
+        assertThat(RegistryCodec.readResponse(
+                        ByteBuffer.wrap(RegistryCodec.EXTENSION.responses().write(response))))
                 .isEqualTo(response);
     }
 
     @Test
     void aRequestThatIsTruncatedAtAnyByteIsRejected() {
-        ByteBuffer whole = encoded(out -> RegistryCodec.write(out, REQUEST));
+        ByteBuffer whole = encodedRequest();
         for (int length = 0; length < whole.limit(); length++) {
             ByteBuffer truncated = whole.slice(0, length);
             assertThatThrownBy(() -> RegistryCodec.readRequest(truncated)).isInstanceOf(BufferUnderflowException.class);
@@ -42,7 +40,7 @@ class RegistryCodecTest {
     void aCorruptRequestIsReadOrRejected() {
         Random random = new Random(1);
         for (int run = 0; run < 2_000 * Integer.getInteger("test.scale", 1); run++) {
-            ByteBuffer bytes = encoded(out -> RegistryCodec.write(out, REQUEST));
+            ByteBuffer bytes = encodedRequest();
             bytes.put(random.nextInt(bytes.limit()), (byte) random.nextInt());
 
             Throwable failure = catchThrowable(() -> RegistryCodec.readRequest(bytes));
@@ -53,8 +51,7 @@ class RegistryCodecTest {
         }
     }
 
-    private static ByteBuffer encoded(RegistryCodec.Content content) {
-        var carrier = RegistryCodec.withField(new DescribeClusterRequestData(), Tags.REGISTRY, content);
-        return RegistryCodec.field(carrier, Tags.REGISTRY).orElseThrow();
+    private static ByteBuffer encodedRequest() {
+        return ByteBuffer.wrap(RegistryCodec.EXTENSION.requests().write(REQUEST));
     }
 }

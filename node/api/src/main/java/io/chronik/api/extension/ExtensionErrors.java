@@ -5,9 +5,9 @@ import io.chronik.admin.extension.MalformedMessage;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,7 @@ public final class ExtensionErrors {
     private ExtensionErrors() {}
 
     /// @throws InvalidRequestException if the request cannot be read
-    public static <Q> Q requestIn(Extension<Q, ?> extension, DescribeClusterRequestData carrier) {
+    public static <Q> Q requestIn(Extension<Q, ?> extension, Message carrier) {
         try {
             return extension.requestIn(carrier);
         } catch (MalformedMessage e) {

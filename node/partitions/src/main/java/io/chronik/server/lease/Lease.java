@@ -1,10 +1,11 @@
 package io.chronik.server.lease;
 
+import io.chronik.admin.extension.Extension.Reply;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Lane;
 import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.net.peer.PeerConnection.PeerResponse;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
@@ -214,16 +215,15 @@ public final class Lease {
                     Optional.of(new VoterStatus(own.lastIndex(), false)).filter(_ -> own.votes())));
             return;
         }
-        var _ = peers.to(id, Purpose.LEASE)
-                .send(VoterStatus.request(self), waitMs)
-                .whenComplete((response, _) -> lane.execute(() -> onStatus(voter, demand, statusOf(id, response))));
+        var _ = new PeerCall<>(VoterStatus.EXTENSION, Purpose.LEASE, waitMs)
+                .exchange(peers, id, self)
+                .whenComplete((reply, _) -> lane.execute(() -> onStatus(voter, demand, statusOf(id, reply))));
     }
 
     /// A voter of a release without leases confirms by responding, or an upgrade would stop the first new node.
-    private Optional<VoterStatus> statusOf(int id, @Nullable PeerResponse response) {
-        if (response == null) return Optional.empty();
-        response.release().run();
-        return VoterStatus.read(response.body())
+    private Optional<VoterStatus> statusOf(int id, @Nullable Reply<VoterStatus> reply) {
+        if (reply == null) return Optional.empty();
+        return reply.response()
                 .or(() -> image().node(id)
                         .filter(node -> node.metadataVersions().newest() < MetadataVersions.FAULT_TOLERANCE)
                         .map(_ -> new VoterStatus(-1, false)));

@@ -1,13 +1,13 @@
 package io.chronik.server.repair;
 
-import io.chronik.base.Tags;
 import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.checkpoint.LogStart;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.utils.Utils;
 
 /// A replica's response to a [RangeRequest].
 ///
@@ -21,33 +21,22 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 record RangeCopy(
         LogStart start, long highWatermark, long intactOffset, int proofEpoch, boolean tiered, ByteBuffer batches) {
     static final long NOWHERE = Long.MAX_VALUE;
-    private static final int HEADER_BYTES = 37;
 
     long startOffset() {
         return start.offset();
     }
 
-    DescribeClusterResponseData encode() {
-        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + batches.remaining());
-        out.putLong(start.offset())
-                .putLong(start.confirmedOffset())
-                .putLong(highWatermark)
-                .putLong(intactOffset)
-                .putInt(proofEpoch)
-                .put((byte) (tiered ? 1 : 0))
-                .put(batches.duplicate());
-        DescribeClusterResponseData response = new DescribeClusterResponseData();
-        response.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_REPAIR, out.array()));
-        return response;
+    void write(DataOutput out) throws IOException {
+        out.writeLong(start.offset());
+        out.writeLong(start.confirmedOffset());
+        out.writeLong(highWatermark);
+        out.writeLong(intactOffset);
+        out.writeInt(proofEpoch);
+        out.writeBoolean(tiered);
+        out.write(Utils.toArray(batches));
     }
 
-    /// Empty if the node runs a release that does not know the request. Throws if it could not respond.
-    static Optional<RangeCopy> decode(DescribeClusterResponseData response) {
-        Errors.forCode(response.errorCode()).maybeThrow();
-        return RangeHandler.fieldOf(response).map(RangeCopy::decode);
-    }
-
-    private static RangeCopy decode(ByteBuffer in) {
+    static RangeCopy read(ByteBuffer in) {
         RangeCopy copy = new RangeCopy(
                 new LogStart(in.getLong(), in.getLong()),
                 in.getLong(),

@@ -1,7 +1,7 @@
 package io.chronik.server.repair;
 
+import io.chronik.api.extension.ExtensionErrors;
 import io.chronik.api.request.ApiHandler;
-import io.chronik.base.Tags;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.OffsetOutOfRange;
@@ -15,13 +15,11 @@ import io.chronik.replication.PartitionView;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Sends another replica the batches that it needs for a repair. Any open replica does, whatever its role.
@@ -29,18 +27,12 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
         implements ApiHandler {
     static final int MAX_BYTES = 1 << 20;
 
-    static Optional<ByteBuffer> fieldOf(Message message) {
-        return message.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == Tags.PEER_REPAIR)
-                .findFirst()
-                .map(field -> ByteBuffer.wrap(field.data()));
-    }
-
     @Override
     public void handle(ClientRequest request) {
         diskReaders.execute(request.guarded(() -> {
-            RangeRequest range = RangeRequest.decode(request.body().data());
-            request.reply(new DescribeClusterResponse(copy(range).encode()));
+            RangeRequest range = ExtensionErrors.requestIn(
+                    RangeRequest.EXTENSION, request.body().data());
+            request.reply(new DescribeClusterResponse(RangeRequest.EXTENSION.response(copy(range))));
         }));
     }
 

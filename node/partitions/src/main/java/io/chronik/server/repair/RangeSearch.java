@@ -1,5 +1,7 @@
 package io.chronik.server.repair;
 
+import io.chronik.admin.extension.Extension.Reply;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
@@ -19,9 +21,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /// Looks for an intact copy of the first offsets of [fromOffset, toOffset): on the other replicas, in the object
 /// store, and last on this disk again. Used once; its steps run one after the other on the disk readers.
@@ -105,19 +105,14 @@ final class RangeSearch {
                 .thenCompose(patch -> patch.isEmpty() ? askNext(nodes) : found(patch.get(), true));
     }
 
+    /// Empty if the node runs a release that does not know the request.
     private CompletableFuture<Optional<RangeCopy>> ask(int node) {
         if (silent.contains(node)) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
         var request = new RangeRequest(
                 partition.id().topicId(), partition.id().partition(), fromOffset, toOffset, sameness.proofOffset());
-        return context.peers()
-                .to(node, PeerNetwork.Purpose.REPAIR)
-                .send(new DescribeClusterRequest.Builder(request.encode()), context.timeoutMs())
-                .thenApply(response -> {
-                    response.release().run();
-                    return RangeCopy.decode(
-                            (DescribeClusterResponseData) response.body().data());
-                })
-                .toCompletableFuture();
+        return new PeerCall<>(RangeRequest.EXTENSION, PeerNetwork.Purpose.REPAIR, context.timeoutMs())
+                .exchange(context.peers(), node, request)
+                .thenApply(Reply::checked);
     }
 
     private Optional<Patch> onSilence(int node) {

@@ -48,9 +48,9 @@ class SamenessTest {
         if (unseen) log = logs.open(LogSettings.defaults());
         ByteBuffer batch = Batches.of(1, "v").buffer();
         BatchHeader.assign(batch, 1, epoch);
-        RangeCopy copy = RangeCopy.decode(
-                        new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, batch).encode())
-                .orElseThrow();
+        var codec = RangeRequest.EXTENSION.responses();
+        RangeCopy copy = codec.read(
+                codec.write(new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, batch)));
 
         // When
         ByteBuffer proven = new Sameness(log.view(), 2, ownCommitted, uncleanEpoch).proven(copy);

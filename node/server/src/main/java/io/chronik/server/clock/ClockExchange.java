@@ -1,5 +1,9 @@
 package io.chronik.server.clock;
 
+import io.chronik.admin.extension.Codec;
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.extension.Extension.Reply;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
@@ -16,10 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +36,12 @@ public final class ClockExchange implements ImageListener {
     /// A reading is behind by the time that it has travelled, so a slower one could make a right clock look wrong.
     private static final long MAX_ROUND_TRIP_MS = ClusterClock.TOLERATED_MS / 2;
 
+    private static final Extension<ReadClock, ClockReading> EXTENSION = new Extension<>(
+            Tags.PEER_CLOCK,
+            "clock checks",
+            new Codec.Binary<>((_, _) -> {}, _ -> new ReadClock()),
+            new Codec.Binary<>(ClockReading::write, ClockReading::read));
+
     private final int nodeId;
     private final ClusterClock clock;
     private final PeerNetwork network;
@@ -49,6 +55,8 @@ public final class ClockExchange implements ImageListener {
     private List<NodeImage> peers = List.of();
     private boolean isRegistered;
     private boolean isScheduled;
+
+    private record ReadClock() {}
 
     /// `reading` is empty for a node of a release that does not tell its time.
     private record Response(Optional<ClockReading> reading, long receivedMs) {}
@@ -70,10 +78,7 @@ public final class ClockExchange implements ImageListener {
     }
 
     static DescribeClusterResponse response(ClusterClock clock) {
-        DescribeClusterResponseData response = new DescribeClusterResponseData();
-        response.unknownTaggedFields()
-                .add(new RawTaggedField(Tags.PEER_CLOCK, clock.own().encode()));
-        return new DescribeClusterResponse(response);
+        return new DescribeClusterResponse(EXTENSION.response(clock.own()));
     }
 
     public ClockReport report() {
@@ -110,27 +115,18 @@ public final class ClockExchange implements ImageListener {
 
     private void ask(int peer) {
         if (!inFlight.add(peer)) return;
-        DescribeClusterRequestData request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_CLOCK, new byte[0]));
         long sentMs = clock.steadyMs();
-        var _ = network.to(peer, PeerNetwork.Purpose.CLOCK)
-                .send(new DescribeClusterRequest.Builder(request), (int) INTERVAL_MS)
-                .thenApply(response -> {
-                    response.release().run();
-                    return ((DescribeClusterResponse) response.body()).data();
-                })
-                .whenComplete((response, _) -> lane.execute(() -> onResponse(peer, sentMs, response)));
+        var _ = new PeerCall<>(EXTENSION, PeerNetwork.Purpose.CLOCK, (int) INTERVAL_MS)
+                .exchange(network, peer, new ReadClock())
+                .whenComplete((reply, _) -> lane.execute(() -> onReply(peer, sentMs, reply)));
     }
 
-    private void onResponse(int peer, long sentMs, @Nullable DescribeClusterResponseData response) {
+    private void onReply(int peer, long sentMs, @Nullable Reply<ClockReading> reply) {
         inFlight.remove(peer);
         long nowMs = clock.steadyMs();
-        if (response == null || nowMs - sentMs > MAX_ROUND_TRIP_MS) return;
-        Optional<ClockReading> reading = response.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == Tags.PEER_CLOCK && field.size() >= ClockReading.SIZE_BYTES)
-                .map(field -> ClockReading.decode(field.data()).relativeTo(nowMs))
-                .findAny();
-        boolean isStarting = reading.isEmpty() && response.controllerId() < 0;
+        if (reply == null || nowMs - sentMs > MAX_ROUND_TRIP_MS) return;
+        Optional<ClockReading> reading = reply.response().map(theirs -> theirs.relativeTo(nowMs));
+        boolean isStarting = reading.isEmpty() && reply.carrier().controllerId() < 0;
         if (isStarting) return;
         responses.put(peer, new Response(reading, nowMs));
         publish();

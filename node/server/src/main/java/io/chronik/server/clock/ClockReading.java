@@ -1,5 +1,7 @@
 package io.chronik.server.clock;
 
+import java.io.DataOutput;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// What one machine's clock shows.
@@ -9,19 +11,14 @@ import java.nio.ByteBuffer;
 /// @param retentionMs the same without a recent forward jump
 /// @param isAgreed whether another clock has confirmed it
 record ClockReading(long wallMs, long retentionMs, boolean isAgreed) {
-    static final int SIZE_BYTES = 2 * Long.BYTES + 1;
-
-    static ClockReading decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
+    static ClockReading read(ByteBuffer in) {
         return new ClockReading(in.getLong(), in.getLong(), in.get() != 0);
     }
 
-    byte[] encode() {
-        return ByteBuffer.allocate(SIZE_BYTES)
-                .putLong(wallMs)
-                .putLong(retentionMs)
-                .put((byte) (isAgreed ? 1 : 0))
-                .array();
+    void write(DataOutput out) throws IOException {
+        out.writeLong(wallMs);
+        out.writeLong(retentionMs);
+        out.writeBoolean(isAgreed);
     }
 
     /// As offsets to a monotonic clock, which stay the same as time passes.

@@ -20,7 +20,6 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// A controller decision that Kafka has no API for. Any node can submit it, once all have registered it with
@@ -96,10 +95,9 @@ public record ControllerDecision<Q, A>(Extension<Q, A> extension, ControllerRequ
     }
 
     private A responseIn(DescribeClusterResponseData carrier) {
-        if (carrier.errorCode() != Errors.NONE.code())
-            throw Errors.forCode(carrier.errorCode()).exception(carrier.errorMessage());
         return extension
-                .responseIn(carrier)
+                .replyIn(carrier)
+                .checked()
                 .orElseThrow(() -> new UnsupportedVersionException("The controller runs an older release, without "
                         + extension.feature() + ". Upgrade all nodes, then run chronik cluster upgrade finalize."));
     }

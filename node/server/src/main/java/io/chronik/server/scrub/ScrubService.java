@@ -10,11 +10,8 @@ import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.server.feature.ClusterContext;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -27,12 +24,10 @@ import org.apache.kafka.common.resource.ResourceType;
 /// topic. Stateless.
 record ScrubService(ClusterContext cluster, LocalScrubs local) implements ExtensionService<ScrubRequest, ScrubStatus> {
     static final PeerCall<ScrubRequest, ScrubStatus> STATUS =
-            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 3_000);
+            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 3_000).onSlot(1);
 
     private static final PeerCall<ScrubRequest, ScrubStatus> SKIP =
-            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 120_000);
-    private static final int STATUS_SLOT = 1;
-    private static final int SKIP_SLOT = 2;
+            new PeerCall<>(ScrubRequest.EXTENSION, Purpose.SCRUB, 120_000).onSlot(2);
 
     @Override
     public Extension<ScrubRequest, ScrubStatus> extension() {
@@ -61,13 +56,9 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
     }
 
     private ScrubStatus askAll(ScrubRequest request, ClientPermissions permissions, long skipped) {
-        Map<Integer, CompletableFuture<Optional<ScrubStatus>>> responses = new TreeMap<>();
-        for (int node : cluster.metadata().image().nodes().keySet())
-            responses.put(
-                    node, ask(STATUS, node, STATUS_SLOT, request).handle((status, _) -> Optional.ofNullable(status)));
-        List<ScrubStatus> all = new ArrayList<>();
-        List<Integer> silent = new ArrayList<>();
-        responses.forEach((node, response) -> response.join().ifPresentOrElse(all::add, () -> silent.add(node)));
+        var responses =
+                STATUS.sendToEach(cluster, cluster.metadata().image().nodes().keySet(), request, local::handle);
+        Collection<ScrubStatus> all = responses.byNode().values();
         Permission describe = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
         return new ScrubStatus(
                 all.stream().flatMap(one -> one.nodes().stream()).toList(),
@@ -75,15 +66,8 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
                         .flatMap(one -> one.damage().stream())
                         .filter(range -> permissions.isAllowed(describe.on(range.topic())))
                         .toList(),
-                silent,
+                responses.missingNodes(),
                 skipped);
-    }
-
-    private CompletableFuture<ScrubStatus> ask(
-            PeerCall<ScrubRequest, ScrubStatus> call, int node, int slot, ScrubRequest request) {
-        return node == cluster.nodeId()
-                ? CompletableFuture.completedFuture(local.handle(request))
-                : call.send(cluster.peers(), node, slot, request);
     }
 
     /// One replica after the other, so that the later ones copy what the first has put into the gap.
@@ -107,7 +91,7 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
         long skipped = 0;
         for (int node : replicas) {
             if (silent.contains(node)) continue;
-            ScrubStatus status = ask(SKIP, node, SKIP_SLOT, skip)
+            ScrubStatus status = SKIP.send(cluster, node, skip, local::handle)
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                             PeerCall.isSilence(failure)
                                     ? new TimeoutException("Node " + node + " did not finish the skip. Try again.")

@@ -6,6 +6,8 @@ import static io.chronik.admin.carrier.RegistryCodec.writeBytes;
 import static io.chronik.admin.carrier.RegistryCodec.writeString;
 
 import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.admin.extension.Codec;
+import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.authorization.ResourcePermission;
@@ -24,11 +26,9 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Utils;
@@ -46,18 +46,13 @@ public final class PeerCodec {
     private static final byte REJECTED = 6;
     private static final byte UNKNOWN = 7;
 
+    private static final Codec<PeerMessage> CODEC = new Codec.Binary<>(PeerCodec::write, PeerCodec::read);
+    static final Extension<PeerMessage, PeerMessage> EXTENSION =
+            new Extension<>(Tags.PEER_REGISTRY, "the schema registry", CODEC, CODEC);
+
     private PeerCodec() {}
 
-    static <T extends Message> T put(T carrier, PeerMessage message) {
-        return RegistryCodec.withField(carrier, Tags.PEER_REGISTRY, out -> write(out, message));
-    }
-
-    /// Empty if the sender does not know the field, because it is starting or runs an older release.
-    static Optional<PeerMessage> get(Message carrier) {
-        return RegistryCodec.field(carrier, Tags.PEER_REGISTRY).map(PeerCodec::read);
-    }
-
-    private static void write(DataOutput out, PeerMessage message) throws IOException {
+    private static void write(PeerMessage message, DataOutput out) throws IOException {
         switch (message) {
             case Probe() -> out.writeByte(PROBE);
             case Standing(Uuid topicId, int followedEpoch) -> {
@@ -81,12 +76,12 @@ public final class PeerCodec {
             case Write(Caller caller, RegistryRequest request, int timeoutMs) -> {
                 out.writeByte(WRITE);
                 writeCaller(out, caller);
-                RegistryCodec.write(out, request);
+                RegistryCodec.writeRequest(request, out);
                 out.writeInt(timeoutMs);
             }
             case Decided decided -> {
                 out.writeByte(DECIDED);
-                RegistryCodec.write(out, decided.response());
+                RegistryCodec.writeResponse(decided.response(), out);
                 out.writeBoolean(decided.isChange());
                 writeDenied(out, decided.denied());
             }

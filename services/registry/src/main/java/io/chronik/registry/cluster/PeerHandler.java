@@ -15,7 +15,6 @@ import io.chronik.replication.PartitionView;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Serves the registry's requests from other nodes. Only the internal listener receives them.
@@ -28,8 +27,8 @@ public record PeerHandler(RegistryTopic topic, Peers peers, RegistryWriter write
     public void handle(ClientRequest request) {
         AsyncResponses.reply(
                 request,
-                respond(PeerCodec.get(request.body().data()).orElseThrow()),
-                response -> new DescribeClusterResponse(PeerCodec.put(new DescribeClusterResponseData(), response)));
+                respond(PeerCodec.EXTENSION.requestIn(request.body().data())),
+                response -> new DescribeClusterResponse(PeerCodec.EXTENSION.response(response)));
     }
 
     /// Blocks for a [Read].

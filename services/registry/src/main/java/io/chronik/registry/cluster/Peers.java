@@ -1,5 +1,7 @@
 package io.chronik.registry.cluster;
 
+import io.chronik.admin.extension.Extension.Reply;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.registry.cluster.PeerMessage.Probe;
@@ -11,28 +13,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /// Sends [PeerMessage]s to other nodes.
 public record Peers(int self, PeerNetwork network) {
 
     /// Completes with an empty response if the node is starting or runs a release without the registry.
     CompletableFuture<Optional<PeerMessage>> send(int nodeId, Purpose purpose, PeerMessage request, Deadline deadline) {
-        var carrier = new DescribeClusterRequest.Builder(PeerCodec.put(new DescribeClusterRequestData(), request));
-        return network.to(nodeId, purpose)
-                .send(carrier, Math.max(1, deadline.remainingMs()))
-                .thenApply(response -> {
-                    response.release().run();
-                    var data = (DescribeClusterResponseData) response.body().data();
-                    if (data.errorCode() != Errors.NONE.code()) {
-                        throw Errors.forCode(data.errorCode()).exception();
-                    }
-                    return PeerCodec.get(data);
-                })
-                .toCompletableFuture();
+        return new PeerCall<>(PeerCodec.EXTENSION, purpose, Math.max(1, deadline.remainingMs()))
+                .exchange(network, nodeId, request)
+                .thenApply(Reply::checked);
     }
 
     /// Blocks until each of `nodeIds`, other than this node, has reported its standing. Returns whether that is

@@ -2,14 +2,12 @@ package io.chronik.registry.service;
 
 import io.chronik.admin.carrier.RegistryCodec;
 import io.chronik.api.authorization.Caller;
-import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Serves the registry requests that the CLI and the console send over the Kafka protocol, as the principal of
@@ -30,15 +28,12 @@ public final class CarrierHandler {
 
     /// Blocks, so call it on a virtual thread.
     public void handle(ClientRequest request) {
-        RegistryResponse response = respond(request);
-        request.reply(new DescribeClusterResponse(RegistryCodec.withField(
-                new DescribeClusterResponseData(), Tags.REGISTRY, out -> RegistryCodec.write(out, response))));
+        request.reply(new DescribeClusterResponse(RegistryCodec.EXTENSION.response(respond(request))));
     }
 
     private RegistryResponse respond(ClientRequest request) {
-        ByteBuffer field =
-                RegistryCodec.field(request.body().data(), Tags.REGISTRY).orElseThrow();
-        if (field.remaining() > MAX_BODY_BYTES) {
+        byte[] field = RegistryCodec.EXTENSION.fieldIn(request.body().data()).orElseThrow();
+        if (field.length > MAX_BODY_BYTES) {
             return RegistryResponse.error(
                     413, "The request is too large: the limit is " + (MAX_BODY_BYTES >> 20) + " MiB");
         }
@@ -49,7 +44,7 @@ public final class CarrierHandler {
                             + " registry requests at a time; try again");
         }
         try {
-            RegistryRequest decoded = RegistryCodec.readRequest(field);
+            RegistryRequest decoded = RegistryCodec.readRequest(ByteBuffer.wrap(field));
             if (decoded.path().stream().mapToInt(String::length).sum() > MAX_PATH_CHARS) {
                 return RegistryResponse.error(
                         414, "The request's path is too long: the limit is " + MAX_PATH_CHARS + " characters");

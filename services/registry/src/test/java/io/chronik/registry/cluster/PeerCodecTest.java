@@ -12,7 +12,6 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -41,8 +40,7 @@ class PeerCodecTest {
                 new PeerMessage.Unknown("timed out"));
 
         assertThat(messages)
-                .allSatisfy(
-                        message -> assertThat(PeerCodec.get(PeerCodec.put(new DescribeClusterRequestData(), message)))
-                                .contains(message));
+                .allSatisfy(message -> assertThat(PeerCodec.EXTENSION.requestIn(PeerCodec.EXTENSION.request(message)))
+                        .isEqualTo(message));
     }
 }

@@ -64,7 +64,8 @@ final class SearchPeers {
     /// Blocks until the node responds, or is fenced.
     PeerReply execute(int nodeId, PeerRequest.Execute request) {
         int slot = takeSlot(nodeId);
-        CompletableFuture<PeerReply> reply = SEARCH.send(cluster.peers(), nodeId, slot, request)
+        CompletableFuture<PeerReply> reply = SEARCH.onSlot(slot)
+                .send(cluster.peers(), nodeId, request)
                 .exceptionally(SearchPeers::failed)
                 .whenComplete((_, _) -> freeSlot(nodeId, slot));
         while (isLive(nodeId)) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.chronik.admin.extension.Codec;
 import io.chronik.admin.extension.Extension;
 import io.chronik.admin.extension.MalformedMessage;
 import io.chronik.api.extension.PeerCall;
@@ -19,8 +20,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,6 +41,7 @@ class WireFormatTest {
     private static final Set<Class<?>> HOLDERS = Set.of(Extension.class, PeerCall.class, ControllerDecision.class);
     private static final List<Extension<?, ?>> EXTENSIONS = new ArrayList<>();
     private static final List<Sample> RECORDED = new ArrayList<>();
+    private static final List<Sample> BINARY = new ArrayList<>();
 
     private record Sample(int tag, boolean isRequest, JsonNode json) {
         Stream<String> names() {
@@ -54,6 +58,7 @@ class WireFormatTest {
     static void load() throws IOException, ReflectiveOperationException {
         for (JavaClass owner : ArchitectureTest.CLASSES.get(Extension.class).getConstructorCallsToSelf().stream()
                 .map(JavaAccess::getOriginOwner)
+                .filter(caller -> !caller.isEquivalentTo(Extension.class))
                 .distinct()
                 .toList()) {
             List<Extension<?, ?>> declared = declaredIn(owner.reflect());
@@ -65,8 +70,9 @@ class WireFormatTest {
             for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
                 if (line.startsWith("#")) continue;
                 String[] words = line.split(" ", 3);
-                RECORDED.add(
-                        new Sample(Integer.parseInt(words[0]), words[1].equals("request"), JSON.readTree(words[2])));
+                Sample sample =
+                        new Sample(Integer.parseInt(words[0]), words[1].equals("request"), JSON.readTree(words[2]));
+                (sample.json.has("hex") ? BINARY : RECORDED).add(sample);
             }
         }
     }
@@ -96,8 +102,8 @@ class WireFormatTest {
         List<String> missing = new ArrayList<>();
         for (Extension<?, ?> extension : EXTENSIONS) {
             for (boolean isRequest : List.of(true, false)) {
-                for (JsonNode json :
-                        MessageSamples.of(isRequest ? extension.requestType() : extension.responseType())) {
+                if (!(codecOf(extension, isRequest) instanceof Codec.Json<?> codec)) continue;
+                for (JsonNode json : MessageSamples.of(codec.type())) {
                     Sample sample = new Sample(extension.tag(), isRequest, json);
                     if (known.addAll(sample.names().toList())) missing.add(sample.toString());
                 }
@@ -107,6 +113,37 @@ class WireFormatTest {
         assertThat(missing)
                 .withFailMessage("Append to messages.txt, with values that are valid:%n%s", String.join("\n", missing))
                 .isEmpty();
+    }
+
+    @Test
+    void everyBinaryMessageIsRecordedAndWrittenBackUnchanged() {
+        List<Sample> checked = new ArrayList<>();
+        for (Extension<?, ?> extension : EXTENSIONS) {
+            for (boolean isRequest : List.of(true, false)) {
+                if (!(codecOf(extension, isRequest) instanceof Codec.Binary<?> codec)) continue;
+                List<Sample> samples = BINARY.stream()
+                        .filter(sample -> sample.tag == extension.tag() && sample.isRequest == isRequest)
+                        .toList();
+                assertThat(samples)
+                        .as("the messages of tag %d", extension.tag())
+                        .isNotEmpty();
+                samples.forEach(sample -> assertUnchanged(codec, sample));
+                checked.addAll(samples);
+            }
+        }
+
+        assertThat(checked).containsAll(BINARY);
+    }
+
+    private static <T> void assertUnchanged(Codec<T> codec, Sample sample) {
+        byte[] start = HexFormat.of().parseHex(sample.json.path("hex").asText());
+        byte[] bytes =
+                Arrays.copyOf(start, start.length + sample.json.path("zeros").asInt());
+        assertThat(codec.write(codec.read(bytes))).as("%s", sample).isEqualTo(bytes);
+    }
+
+    private static Codec<?> codecOf(Extension<?, ?> extension, boolean isRequest) {
+        return isRequest ? extension.requests() : extension.responses();
     }
 
     private static <Q, A> boolean isKept(Extension<Q, A> extension, Sample sample) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
@@ -47,20 +48,19 @@ record HoldsService(ClusterContext cluster) implements ExtensionService<HoldsReq
     @Override
     public TopicHolds handle(HoldsRequest request, ClientPermissions permissions) {
         TopicImage topic = topicOf(request);
-        var responses = topic.partitions().stream()
+        List<Integer> leaders = topic.partitions().stream()
                 .filter(PartitionImage::hasLeader)
                 .map(PartitionImage::leader)
-                .filter(leader -> leader != cluster.nodeId())
-                .distinct()
-                .map(leader -> CALL.trySend(cluster.peers(), leader, request))
                 .toList();
-        TopicHolds own = new LedHolds(cluster.replicas()).of(topic);
-        List<TopicHolds.HeldRecords> held = new ArrayList<>(own.holds());
-        List<Integer> silent = new ArrayList<>(own.silentPartitions());
-        responses.forEach(response -> response.join().ifPresent(other -> {
-            held.addAll(other.holds());
-            silent.retainAll(Set.copyOf(other.silentPartitions()));
-        }));
+        var byNode = CALL.sendToEach(cluster, leaders, request, _ -> new LedHolds(cluster.replicas()).of(topic))
+                .byNode();
+        List<TopicHolds.HeldRecords> held = new ArrayList<>();
+        List<Integer> silent = new ArrayList<>(
+                IntStream.range(0, topic.partitions().size()).boxed().toList());
+        for (TopicHolds ofNode : byNode.values()) {
+            held.addAll(ofNode.holds());
+            silent.retainAll(Set.copyOf(ofNode.silentPartitions()));
+        }
         held.sort(Comparator.comparingInt(TopicHolds.HeldRecords::partition));
         held.replaceAll(hold -> mayKnowHolder(hold, permissions) ? hold : hold.withoutHolder());
         return new TopicHolds(held, silent);
