@@ -2,6 +2,7 @@ package io.chronik.coordinators;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.InternalTopics.InternalTopic;
 import io.chronik.metadata.TopicImage;
 import java.util.Optional;
 import java.util.OptionalInt;

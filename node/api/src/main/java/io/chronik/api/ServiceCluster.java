@@ -5,7 +5,6 @@ import io.chronik.api.client.InternalClient;
 import io.chronik.api.memory.ServiceMemory;
 import io.chronik.api.records.LocalReplicas;
 import io.chronik.api.request.ServiceRequests;
-import io.chronik.coordinators.InternalTopic;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.net.peer.PeerNetwork;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +33,6 @@ public interface ServiceCluster {
 
     ServiceMemory memory();
 
-    /// Creates `topic` unless it exists. Fails with COORDINATOR_NOT_AVAILABLE if that is not possible now.
-    CompletableFuture<Void> ensureExists(InternalTopic topic);
+    /// Creates an internal topic unless it exists. Fails with COORDINATOR_NOT_AVAILABLE if that is not possible now.
+    CompletableFuture<Void> ensureExists(String internalTopic);
 }

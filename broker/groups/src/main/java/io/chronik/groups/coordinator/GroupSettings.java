@@ -1,15 +1,14 @@
 package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.CoordinatorTime;
-import io.chronik.coordinators.InternalTopic;
 import io.chronik.groups.coordinator.assignment.SharingAssignor;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.InternalTopics.InternalTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
@@ -30,12 +29,14 @@ public final class GroupSettings {
     private final List<String> protocols;
     private final GroupCoordinatorConfig groups;
     private final ShareGroupConfig shareGroups;
+    private final InternalTopic offsetsTopic;
 
-    private GroupSettings(ChangingConfig settings) {
+    private GroupSettings(ChangingConfig settings, Map<String, String> properties) {
         this.changing = settings;
         this.protocols = List.copyOf(settings.getList(PROTOCOLS_KEY));
         this.groups = new GroupCoordinatorConfig(settings);
         this.shareGroups = new ShareGroupConfig(settings);
+        this.offsetsTopic = InternalTopics.define(Topic.GROUP_METADATA_TOPIC_NAME, properties);
     }
 
     /// Reads the keys it knows from `properties` and ignores the others. A bad value throws `ConfigException` or
@@ -51,23 +52,11 @@ public final class GroupSettings {
         // Topology descriptions are stored with their group, so the coordinator must load no plugin for them.
         all.remove(GroupCoordinatorConfig.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS_CONFIG);
         ConfigDef keys = Utils.mergeConfigs(List.of(GroupCoordinatorConfig.CONFIG_DEF, ShareGroupConfig.CONFIG_DEF));
-        return new GroupSettings(new ChangingConfig(keys, all));
+        return new GroupSettings(new ChangingConfig(keys, all), all);
     }
 
-    /// `__consumer_offsets`: compacted, batches stored as written, small segments.
     public InternalTopic offsetsTopic() {
-        return new InternalTopic(
-                Topic.GROUP_METADATA_TOPIC_NAME,
-                groups.offsetsTopicPartitions(),
-                groups.offsetsTopicReplicationFactor(),
-                Map.of(
-                        TopicConfig.CLEANUP_POLICY_CONFIG,
-                        TopicConfig.CLEANUP_POLICY_COMPACT,
-                        TopicConfig.COMPRESSION_TYPE_CONFIG,
-                        "producer",
-                        TopicConfig.SEGMENT_BYTES_CONFIG,
-                        Integer.toString(groups.offsetsTopicSegmentBytes())),
-                MetadataVersions.FIRST);
+        return offsetsTopic;
     }
 
     /// Whether KIP-848 groups are served (`group.coordinator.rebalance.protocols` names `consumer`, as by

@@ -4,6 +4,7 @@ import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
@@ -126,11 +127,11 @@ final class LedgerStore {
         long offset = log.startOffset();
         while (offset < log.endOffset()) {
             try (LogSlice slice = log.read(offset, log.endOffset(), READ_BYTES, true)) {
-                if (slice.sizeBytes() == 0) break;
-                for (var batch : MemoryRecords.readableRecords(slice.copy()).batches()) {
-                    for (var record : batch) ledger.apply(LedgerCodec.decode(record.key(), record.value()));
-                    offset = batch.nextOffset();
-                }
+                offset = InternalTopics.replay(
+                        MemoryRecords.readableRecords(slice.copy()),
+                        offset,
+                        log.endOffset(),
+                        record -> ledger.apply(LedgerCodec.decode(record.key(), record.value())));
             } catch (IOException | RuntimeException e) {
                 throw new KafkaStorageException(
                         "Cannot read the redrive topic at offset " + offset + ": " + e.getMessage(), e);

@@ -1,17 +1,11 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.api.extension.PeerCall;
-import io.chronik.coordinators.InternalTopic;
-import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.replication.Partition;
-import io.chronik.server.coordinator.InternalTopicCreator;
 import io.chronik.server.feature.ClusterContext;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,33 +18,11 @@ import org.apache.kafka.common.errors.LeaderNotAvailableException;
 ///
 /// @param local handles a request on this node, and may block
 record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerResponse> local) implements LedgerClient {
-    private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
-
     static final PeerCall<LedgerRequest, LedgerResponse> CALL =
             new PeerCall<>(LedgerRequest.extension(), Purpose.REDRIVE, 12_000);
 
-    /// The topic's own configs, so that no default of the cluster can delete or reject a page. Without the topic,
-    /// waiting records would be forgotten and finished ones redriven again, so it is protected.
-    private static final Map<String, String> CONFIGS = Map.of(
-            "cleanup.policy",
-            "compact",
-            TrashSettings.PROTECTION,
-            "true",
-            "compression.type",
-            "uncompressed",
-            "unclean.leader.election.enable",
-            "false",
-            "max.message.bytes",
-            Integer.toString(8 << 20),
-            "segment.bytes",
-            Integer.toString(16 << 20));
-
-    /// A smaller cluster gets fewer replicas, and the controller adds more as nodes join.
     CompletableFuture<Void> create() {
-        NodeSettings settings = cluster.node().config().settings();
-        short replicas = settings.isSet(REPLICATION_FACTOR) ? (short) settings.number(REPLICATION_FACTOR) : 3;
-        InternalTopic topic = new InternalTopic(InternalTopics.REDRIVE, 1, replicas, CONFIGS, MetadataVersions.QUEUES);
-        return new InternalTopicCreator(cluster.metadata(), topic).ensureExists();
+        return cluster.ensureExists(InternalTopics.REDRIVE);
     }
 
     Optional<Partition> replica() {

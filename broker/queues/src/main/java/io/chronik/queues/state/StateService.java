@@ -5,6 +5,7 @@ import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorThreads;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorTopic;
@@ -12,6 +13,7 @@ import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.ShareStateAdmin;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.utils.Time;
 
@@ -48,7 +50,7 @@ record StateService(
         CoordinatorSettings settings = new CoordinatorSettings(node.settings());
         KnownTopics topics = new KnownTopics(node.metadata()::image);
         Coordinator<StateShards> coordinator = new Coordinator<>(
-                settings.stateTopic(),
+                InternalTopics.define(Topic.SHARE_GROUP_STATE_TOPIC_NAME, node.settings()),
                 node.coordinators().log(),
                 threads,
                 ports -> new StateShards(

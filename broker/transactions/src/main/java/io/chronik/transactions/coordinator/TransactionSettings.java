@@ -1,13 +1,11 @@
 package io.chronik.transactions.coordinator;
 
-import io.chronik.coordinators.InternalTopic;
-import io.chronik.metadata.MetadataVersions;
-import java.util.HashMap;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.InternalTopics.InternalTopic;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
@@ -36,33 +34,11 @@ public record TransactionSettings(
         TransactionStateManagerConfig states = new TransactionStateManagerConfig(config);
         TransactionLogConfig log = new TransactionLogConfig(config);
         return new TransactionSettings(
-                stateTopic(log, properties),
+                InternalTopics.define(Topic.TRANSACTION_STATE_TOPIC_NAME, properties),
                 log.transactionLoadBufferSize(),
                 states.transactionMaxTimeoutMs(),
                 states.transactionalIdExpirationMs(),
                 states.transactionRemoveExpiredTransactionalIdCleanupIntervalMs(),
                 states.transaction2PCEnabled());
-    }
-
-    /// `__transaction_state`: compacted. How many replicas have to be in sync follows from their number, unless the
-    /// properties say it.
-    private static InternalTopic stateTopic(TransactionLogConfig log, Map<String, String> properties) {
-        Map<String, String> configs = new HashMap<>(Map.of(
-                TopicConfig.CLEANUP_POLICY_CONFIG,
-                TopicConfig.CLEANUP_POLICY_COMPACT,
-                TopicConfig.COMPRESSION_TYPE_CONFIG,
-                "uncompressed",
-                TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
-                "false",
-                TopicConfig.SEGMENT_BYTES_CONFIG,
-                Integer.toString(log.transactionTopicSegmentBytes())));
-        String minIsr = properties.get(TransactionLogConfig.TRANSACTIONS_TOPIC_MIN_ISR_CONFIG);
-        if (minIsr != null) configs.put(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, minIsr);
-        return new InternalTopic(
-                Topic.TRANSACTION_STATE_TOPIC_NAME,
-                log.transactionTopicPartitions(),
-                log.transactionTopicReplicationFactor(),
-                configs,
-                MetadataVersions.TRANSACTIONS);
     }
 }

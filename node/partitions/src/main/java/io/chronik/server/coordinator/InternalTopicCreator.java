@@ -1,6 +1,6 @@
 package io.chronik.server.coordinator;
 
-import io.chronik.coordinators.InternalTopic;
+import io.chronik.metadata.InternalTopics.InternalTopic;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import java.util.concurrent.CompletableFuture;

@@ -45,7 +45,6 @@ final class ControllerTasks {
     private static final long TOKENS_MS = 3_600_000;
     private static final int MAX_MOVES = 20;
     private static final int MAX_REGROWING = 100;
-    private static final int INTERNAL_REPLICATION_FACTOR = 3;
 
     private final Lane lane;
     private final NodeSupervision.Decisions decisions;
@@ -92,12 +91,12 @@ final class ControllerTasks {
         tasks.add(new Task(
                 REGROWTH_MS,
                 newest -> newest.recovery().generation() == 0 ? List.of() : Regrowth.next(newest, MAX_REGROWING)));
-        tasks.add(growth(Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.replication.factor", settings));
-        tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
-        tasks.add(growth(
-                Topic.SHARE_GROUP_STATE_TOPIC_NAME, "share.coordinator.state.topic.replication.factor", settings));
-        tasks.add(growth(InternalTopics.SCHEMAS, "offsets.topic.replication.factor", settings));
-        tasks.add(growth(InternalTopics.REDRIVE, "offsets.topic.replication.factor", settings));
+        for (String topic : InternalTopics.NAMES) {
+            int replicationFactor =
+                    InternalTopics.define(topic, settings.brokerProperties()).replicationFactor();
+            tasks.add(new Task(
+                    GROWTH_MS, newest -> InternalTopicGrowth.next(newest, topic, replicationFactor, MAX_MOVES)));
+        }
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
         tasks.add(new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, expiryNowMs.getAsLong())));
@@ -111,13 +110,6 @@ final class ControllerTasks {
     private static long tokenSweepMs(ControllerSettings settings) {
         String set = settings.brokerProperties().get("delegation.token.expiry.check.interval.ms");
         return set == null ? TOKENS_MS : Long.parseLong(set.trim());
-    }
-
-    /// `setting` names the target replication factor of a coordinator's topic.
-    private static Task growth(String topic, String setting, ControllerSettings settings) {
-        String set = settings.brokerProperties().get(setting);
-        int replicationFactor = set == null ? INTERNAL_REPLICATION_FACTOR : Integer.parseInt(set.trim());
-        return new Task(GROWTH_MS, newest -> InternalTopicGrowth.next(newest, topic, replicationFactor, MAX_MOVES));
     }
 
     void begin() {

@@ -3,8 +3,8 @@ package io.chronik.server.feature;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.client.InternalClient;
 import io.chronik.coordinators.CoordinatorTime;
-import io.chronik.coordinators.InternalTopic;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.net.peer.PeerAddresses;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.AdvertisedAddress;
@@ -40,7 +40,9 @@ public record ClusterContext(
         implements ServiceCluster {
 
     @Override
-    public CompletableFuture<Void> ensureExists(InternalTopic topic) {
+    public CompletableFuture<Void> ensureExists(String internalTopic) {
+        var topic =
+                InternalTopics.define(internalTopic, node().config().settings().set());
         return new InternalTopicCreator(metadata, topic).ensureExists();
     }
 

@@ -1,9 +1,6 @@
 package io.chronik.registry.cluster;
 
 import io.chronik.api.ServiceCluster;
-import io.chronik.api.records.LocalReplicas;
-import io.chronik.coordinators.InternalTopic;
-import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
@@ -15,54 +12,21 @@ import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.Partition;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.TopicConfig;
 
 /// The internal topic that holds the registry's state in its only partition. Thread-safe.
 public final class RegistryTopic {
-    private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
-    /// A smaller cluster gets fewer replicas, and the controller adds more as nodes join.
-    private static final short DEFAULT_REPLICATION_FACTOR = 3;
-
-    private static final int MIB = 1 << 20;
-    /// The topic's own configs, so that no default of the cluster can delete, delay or reject a schema.
-    private static final Map<String, String> CONFIGS = Map.of(
-            TopicConfig.CLEANUP_POLICY_CONFIG,
-            TopicConfig.CLEANUP_POLICY_COMPACT,
-            "chronik.durability",
-            "fsync",
-            TopicConfig.COMPRESSION_TYPE_CONFIG,
-            "uncompressed",
-            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
-            "false",
-            TopicConfig.DELETE_RETENTION_MS_CONFIG,
-            Long.toString(TimeUnit.DAYS.toMillis(1)),
-            TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
-            Integer.toString(InternalTopics.SCHEMAS_BATCH_BYTES),
-            TopicConfig.SEGMENT_BYTES_CONFIG,
-            Integer.toString(32 * MIB));
-
+    private final ServiceCluster cluster;
     private final ClusterMetadata metadata;
-    private final LocalReplicas replicas;
-    private final Supplier<CompletableFuture<Void>> creator;
     /// The current or latest creation, which concurrent first writes share. Guarded by this.
     private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
 
     public RegistryTopic(ServiceCluster cluster) {
-        NodeSettings settings = cluster.node().config().settings();
-        short replicationFactor = settings.isSet(REPLICATION_FACTOR)
-                ? (short) settings.number(REPLICATION_FACTOR)
-                : DEFAULT_REPLICATION_FACTOR;
+        this.cluster = cluster;
         this.metadata = cluster.metadata();
-        this.replicas = cluster.replicas();
-        this.creator = () -> cluster.ensureExists(new InternalTopic(
-                InternalTopics.SCHEMAS, 1, replicationFactor, CONFIGS, MetadataVersions.SCHEMA_REGISTRY));
     }
 
     /// Empty while the topic does not exist in this node's metadata.
@@ -77,7 +41,7 @@ public final class RegistryTopic {
 
     /// This node's replica, in any role.
     Optional<Partition> replica() {
-        return id().flatMap(id -> replicas.find(new TopicIdPartition(id, 0, InternalTopics.SCHEMAS)));
+        return id().flatMap(id -> cluster.replicas().find(new TopicIdPartition(id, 0, InternalTopics.SCHEMAS)));
     }
 
     List<Integer> unfencedNodes() {
@@ -116,7 +80,7 @@ public final class RegistryTopic {
 
     private synchronized CompletableFuture<Void> sharedCreation() {
         if (creation.isDone()) {
-            creation = creator.get();
+            creation = cluster.ensureExists(InternalTopics.SCHEMAS);
         }
         return creation;
     }

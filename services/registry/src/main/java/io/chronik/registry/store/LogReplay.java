@@ -1,5 +1,6 @@
 package io.chronik.registry.store;
 
+import io.chronik.metadata.InternalTopics;
 import io.chronik.registry.state.LogRecord;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.StateLoader;
@@ -7,8 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
 /// Brings a [Snapshot] up to the leader's high watermark.
@@ -51,17 +50,12 @@ final class LogReplay {
     private record Decoded(List<LogRecord> records, long endOffset) {
         static Decoded of(LogChunk chunk, long fromOffset) {
             List<LogRecord> records = new ArrayList<>();
-            long endOffset = chunk.highWatermark();
-            for (RecordBatch batch : chunk.records().batches()) {
-                batch.ensureValid();
-                for (Record record : batch) {
-                    // WriteTxnMarkers can put a marker into any topic.
-                    if (record.offset() >= fromOffset && !batch.isControlBatch()) {
-                        records.add(new LogRecord(Utils.toArray(record.key()), Utils.toNullableArray(record.value())));
-                    }
-                }
-                endOffset = batch.nextOffset();
-            }
+            long endOffset = InternalTopics.replay(
+                    chunk.records(),
+                    fromOffset,
+                    chunk.highWatermark(),
+                    record -> records.add(
+                            new LogRecord(Utils.toArray(record.key()), Utils.toNullableArray(record.value()))));
             return new Decoded(records, endOffset);
         }
 

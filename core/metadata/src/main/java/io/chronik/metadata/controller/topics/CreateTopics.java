@@ -56,11 +56,6 @@ public final class CreateTopics {
 
     private static final int DEFAULT = -1;
     private static final int MAX_DEFAULT_REPLICATION_FACTOR = 3;
-    private static final int COORDINATOR_PARTITIONS = 50;
-    private static final Map<String, String> PARTITIONS_SETTINGS = Map.of(
-            Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.num.partitions",
-            Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.num.partitions",
-            Topic.SHARE_GROUP_STATE_TOPIC_NAME, "share.coordinator.state.topic.num.partitions");
 
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
@@ -139,12 +134,11 @@ public final class CreateTopics {
 
     /// Groups, transactions and schemas must work at the memory limit too, so their topics are always created.
     private boolean isCoordinatorTopic(String name, int partitions) {
-        if (name.equals(InternalTopics.SCHEMAS) || name.equals(InternalTopics.REDRIVE)) return partitions == 1;
-        String setting = PARTITIONS_SETTINGS.get(name);
-        if (setting == null) return false;
-        String configured = settings.brokerProperties().get(setting);
-        return partitions
-                <= Math.max(COORDINATOR_PARTITIONS, configured == null ? 0 : Integer.parseInt(configured.strip()));
+        return InternalTopics.contains(name)
+                && (partitions <= InternalTopics.define(name, Map.of()).partitionCount()
+                        || partitions
+                                <= InternalTopics.define(name, settings.brokerProperties())
+                                        .partitionCount());
     }
 
     private CreatableTopicResult created(TopicImage topic) {
