@@ -1,5 +1,6 @@
 package io.chronik.queues;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.host.config.NodeConfig;
@@ -64,7 +65,7 @@ record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApi
                 group.windowCountsOffsets() ? QueueSettings.Window.OFFSETS : QueueSettings.Window.RECORDS,
                 group.renewEnabled(),
                 !group.deadLetterTopic().isEmpty(),
-                new QueueSettings.Backoff(group.backoffMs(), group.backoffMaxMs()),
+                new Backoff(group.backoffMs(), group.backoffMaxMs()),
                 group.delayEnabled() && !topic.isEmpty()
                         ? QueueSettings.Delay.of(
                                 group.delayHeader(),

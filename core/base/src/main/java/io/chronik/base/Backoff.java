@@ -2,6 +2,7 @@ package io.chronik.base;
 
 /// Delays between attempts that double from `firstMs` up to `maxMs`.
 public record Backoff(long firstMs, long maxMs) {
+    public static final Backoff OFF = new Backoff(0, 0);
 
     /// The delay that follows `previousMs`, which is 0 before the first failure.
     public long after(long previousMs) {

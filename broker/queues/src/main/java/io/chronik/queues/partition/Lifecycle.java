@@ -128,7 +128,7 @@ final class Lifecycle {
         journal.requestWrite();
         if (run.deliveryCount() >= settings.deliveryCountLimit()) {
             giveUp(run, Cause.DELIVERY_LIMIT);
-        } else if (settings.backoff().initialMs() > 0) {
+        } else if (settings.backoff().firstMs() > 0) {
             holdUntil(run, State.BACKING_OFF, backoffEndMs(run, nowMs));
         } else {
             journal.note(run);
@@ -226,6 +226,6 @@ final class Lifecycle {
     }
 
     private long backoffEndMs(Run run, long nowMs) {
-        return nowMs + settings.backoff().waitMs(run.deliveryCount(), jitterSeed + run.firstOffset());
+        return nowMs + settings.backoffMs(run.deliveryCount(), jitterSeed + run.firstOffset());
     }
 }

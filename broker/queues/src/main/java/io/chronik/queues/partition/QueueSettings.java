@@ -1,11 +1,13 @@
 package io.chronik.queues.partition;
 
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.scan.DueForms;
 
 /// The settings of a share group, as they apply to one topic.
 ///
 /// @param maxRecordLocks the size of the window
 /// @param deadLetters whether the group has a dead-letter topic
+/// @param backoff the wait before a record is delivered again; off if its first delay is 0
 public record QueueSettings(
         long lockDurationMs,
         int deliveryCountLimit,
@@ -20,6 +22,8 @@ public record QueueSettings(
     public static final QueueSettings DEFAULTS = new QueueSettings(
             30_000, 5, 2_000, Window.RECORDS, true, false, Backoff.OFF, Delay.OFF, false, Limits.DEFAULTS);
 
+    private static final long LONGEST_BACKOFF_MS = Long.MAX_VALUE / 4;
+
     /// What `maxRecordLocks` limits.
     public enum Window {
         /// The records that are available, acquired, backing off or archiving.
@@ -28,32 +32,13 @@ public record QueueSettings(
         OFFSETS
     }
 
-    /// The wait before a record is delivered again. It doubles with each delivery. Jitter adds up to a fifth, so a
-    /// record never waits less than `initialMs`, unless `maxMs` is less, and never more than `maxMs`.
-    ///
-    /// @param initialMs 0 turns back-off off
-    public record Backoff(long initialMs, long maxMs) {
-        public static final Backoff OFF = new Backoff(0, 0);
-
-        private static final long LONGEST_MS = Long.MAX_VALUE / 4;
-
-        /// The wait after the delivery `deliveryCount`, without jitter.
-        public long minWaitMs(int deliveryCount) {
-            long waitMs = Math.min(initialMs, capMs());
-            for (int i = 1; i < deliveryCount && waitMs < capMs(); i++) waitMs = Math.min(2 * waitMs, capMs());
-            return waitMs;
-        }
-
-        /// The wait with jitter, which is a function of `seed`.
-        public long waitMs(int deliveryCount, long seed) {
-            long waitMs = minWaitMs(deliveryCount);
-            long hash = (seed * 31 + deliveryCount) * 0x9e3779b97f4a7c15L;
-            return Math.min(waitMs + Math.floorMod(hash ^ (hash >>> 32), waitMs / 5 + 1), capMs());
-        }
-
-        private long capMs() {
-            return Math.min(maxMs, LONGEST_MS);
-        }
+    /// The wait after the delivery `deliveryCount`. Jitter, which is a function of `seed`, adds up to a fifth, but the
+    /// wait never exceeds the back-off's maximum.
+    public long backoffMs(int deliveryCount, long seed) {
+        long maxMs = Math.min(backoff.maxMs(), LONGEST_BACKOFF_MS);
+        long waitMs = Math.min(backoff.afterFailures(deliveryCount - 1), maxMs);
+        long hash = (seed * 31 + deliveryCount) * 0x9e3779b97f4a7c15L;
+        return Math.min(waitMs + Math.floorMod(hash ^ (hash >>> 32), waitMs / 5 + 1), maxMs);
     }
 
     /// @param header the record header that holds the due time

@@ -286,7 +286,7 @@ final class RedriveWindow {
     }
 
     private void backOff(RedrivenRecord record, long nowMs) {
-        record.untilMs = nowMs + settings.backoff().waitMs(record.deliveryCount, record.letter.offset());
+        record.untilMs = nowMs + settings.backoffMs(record.deliveryCount, record.letter.offset());
     }
 
     private void giveUp(RedrivenRecord record, boolean rejected) {

@@ -3,8 +3,8 @@ package io.chronik.queues.api;
 import static io.chronik.queues.ShareRequests.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Backoff;
 import io.chronik.net.RecordedRequest;
-import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import java.util.ArrayList;
 import java.util.List;

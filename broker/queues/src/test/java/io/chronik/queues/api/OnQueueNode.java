@@ -1,8 +1,8 @@
 package io.chronik.queues.api;
 
+import io.chronik.base.Backoff;
 import io.chronik.queues.api.QueueNode.Member;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -8,6 +8,7 @@ import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Backoff;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.net.RecordedRequest;
@@ -54,7 +55,7 @@ class SentRecordsTest extends OnQueueNode {
     /// The records are read in pieces for their keys. One batch is larger than a piece.
     @Test
     void batchesWhoseKeysAreReadArriveWhole() {
-        node.configure(settings(100, false, QueueSettings.Backoff.OFF, QueueSettings.Delay.OFF, true));
+        node.configure(settings(100, false, Backoff.OFF, QueueSettings.Delay.OFF, true));
         for (int i = 0; i < 7; i++) node.produce(0, 1, i == 3 ? 300_000 : 100_000);
 
         ShareFetchResponseData first = fetched(ann.await());
@@ -149,7 +150,7 @@ class SentRecordsTest extends OnQueueNode {
     @ParameterizedTest
     @CsvSource({"1, false", "2, false", "3, false", "4, true", "5, true"})
     void everyAcquiredRecordIsInItsResponse(int seed, boolean readsRecords) {
-        node.configure(settings(2_000, false, QueueSettings.Backoff.OFF, QueueSettings.Delay.OFF, readsRecords));
+        node.configure(settings(2_000, false, Backoff.OFF, QueueSettings.Delay.OFF, readsRecords));
         Random random = new Random(seed);
         long produced = 0;
         for (int i = 0; i < 40; i++) {

@@ -7,11 +7,11 @@ import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Backoff;
 import io.chronik.metadata.Command;
 import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.PartitionStatus;

@@ -6,8 +6,8 @@ import static io.chronik.queues.partition.Acknowledgement.RELEASE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Backoff;
 import io.chronik.net.RecordedRequest;
-import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;

@@ -10,7 +10,7 @@ import static io.chronik.queues.partition.MemoryLog.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.queues.partition.QueueSettings.Backoff;
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
 import io.chronik.queues.partition.scan.RecordScan;

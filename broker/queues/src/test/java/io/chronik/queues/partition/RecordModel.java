@@ -101,7 +101,7 @@ final class RecordModel {
         Progress held = progress.get(offset);
         Progress givenUp = held.in(tuning.deadLetters ? Phase.ARCHIVING : Phase.FINISHED);
         int count = held.deliveryCount();
-        Progress retried = new Progress(Phase.AVAILABLE, count, "", nowMs + tuning.backoff.minWaitMs(count));
+        Progress retried = new Progress(Phase.AVAILABLE, count, "", nowMs + tuning.backoff.afterFailures(count - 1));
         progress.set(
                 offset,
                 switch (type) {

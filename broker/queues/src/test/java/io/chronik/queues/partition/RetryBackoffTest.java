@@ -4,7 +4,7 @@ import static io.chronik.queues.partition.MemoryLog.START_MS;
 import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.queues.partition.QueueSettings.Backoff;
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueStatus.Stall;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,14 +38,16 @@ class RetryBackoffTest {
 
     @Test
     void jitterSpreadsRecordsAndNeverOverflows() {
-        Backoff backoff = new Backoff(1_000, Long.MAX_VALUE);
+        Tuning tuning = new Tuning();
+        tuning.backoff = new Backoff(1_000, Long.MAX_VALUE);
+        QueueSettings settings = tuning.settings();
 
         assertThat(LongStream.range(0, 1_000)
-                        .map(seed -> backoff.waitMs(1, seed))
+                        .map(seed -> settings.backoffMs(1, seed))
                         .distinct()
                         .count())
                 .isGreaterThan(150);
-        assertThat(START_MS + backoff.waitMs(1_000, 1)).isGreaterThan(START_MS);
+        assertThat(START_MS + settings.backoffMs(1_000, 1)).isGreaterThan(START_MS);
     }
 
     @Test

@@ -8,8 +8,8 @@ import static io.chronik.queues.partition.Acknowledgement.RENEW;
 import static io.chronik.queues.partition.MemoryLog.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
-import io.chronik.queues.partition.QueueSettings.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.stored.StateWrite;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.chronik.queues.partition;
 
-import io.chronik.queues.partition.QueueSettings.Backoff;
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import io.chronik.queues.partition.QueueSettings.Limits;
 

@@ -9,6 +9,7 @@ import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
+import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.queues.deadletter.DeadLetters;
@@ -63,7 +64,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
             (_, _) -> new Destination.Ready(DEAD, copies, 1 << 20, false), topics, lanes::nowMs, lanes.lane());
     private final List<RedriveQueue> queues = new ArrayList<>();
 
-    static QueueSettings settings(int window, QueueSettings.Backoff backoff, boolean keyOrder) {
+    static QueueSettings settings(int window, Backoff backoff, boolean keyOrder) {
         return new QueueSettings(
                 1_000,
                 3,

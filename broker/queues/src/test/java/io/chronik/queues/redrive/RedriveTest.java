@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.scan.RecordScan;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RedriveTest {
     private static final String GROUP = "workers";
-    private static final QueueSettings PLAIN = RedriveFixture.settings(100, QueueSettings.Backoff.OFF, false);
+    private static final QueueSettings PLAIN = RedriveFixture.settings(100, Backoff.OFF, false);
 
     private final RedriveFixture fixture = new RedriveFixture();
 
@@ -69,7 +70,7 @@ class RedriveTest {
     void ownRecordsWaitUntilTheKeysOfAllRedrivenOnesAreKnown() {
         // Given more dead letters than fit into the window, and a ledger that is slow to tell
         failed(3);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(2, QueueSettings.Backoff.OFF, true));
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(2, Backoff.OFF, true));
         assertThat(queue.hasUnknownKeys()).isFalse();
         fixture.faults = () -> RedriveFixture.Fault.LOSE_REQUEST;
 
@@ -217,8 +218,7 @@ class RedriveTest {
     void locksBackOffAndTheDeliveryLimitApply() {
         failed(1);
         redrive();
-        RedriveQueue queue =
-                fixture.lead(GROUP, 0, RedriveFixture.settings(100, new QueueSettings.Backoff(500, 500), false));
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, new Backoff(500, 500), false));
 
         assertThat(fixture.fetch(queue, "a", 1)).hasSize(1);
         assertThat(fixture.acknowledge(queue, "b", 0, ACCEPT)).containsExactly(Errors.INVALID_RECORD_STATE);
@@ -243,7 +243,7 @@ class RedriveTest {
     void withOrderPerKeyRedrivenRecordsOfOneKeyComeOneAtATime() {
         failed(6);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, QueueSettings.Backoff.OFF, true));
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
 
         assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(0L, 1L);
         fixture.acknowledge(queue, "m", 0, ACCEPT);
@@ -257,7 +257,7 @@ class RedriveTest {
         redrive();
         long key = RecordScan.hash(UTF_8.encode("0"));
         fixture.keysInFlight.add(key);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, QueueSettings.Backoff.OFF, true));
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
 
         assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
         assertThat(queue.keyHashes()).containsExactly(key);
@@ -383,7 +383,7 @@ class RedriveTest {
     @Test
     void theLedgerForgetsWhatHasLeftTheDeadLetterTopicAndDeletedTopics() {
         failed(2_100);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(1_000, QueueSettings.Backoff.OFF, false));
+        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(1_000, Backoff.OFF, false));
         redrive();
         while (queue.waiting() > 0) {
             List<Record> records = fixture.fetch(queue, "m", 500);
@@ -413,7 +413,7 @@ class RedriveTest {
         cluster.redrive(GROUP, RedriveFilter.ALL, false);
         cluster.faults = () ->
                 random.nextInt(6) > 0 ? Fault.NONE : random.nextBoolean() ? Fault.LOSE_REQUEST : Fault.LOSE_RESPONSE;
-        QueueSettings settings = RedriveFixture.settings(8, QueueSettings.Backoff.OFF, random.nextBoolean());
+        QueueSettings settings = RedriveFixture.settings(8, Backoff.OFF, random.nextBoolean());
         List<RedriveQueue> leaders = new ArrayList<>(List.of(cluster.lead(GROUP, 0, settings)));
         Map<Long, List<Errors>> accepts = new HashMap<>();
         Set<Long> done = new HashSet<>();

@@ -1,6 +1,7 @@
 package io.chronik.simulator.queues;
 
 import io.chronik.api.request.ApiHandler;
+import io.chronik.base.Backoff;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
@@ -154,7 +155,7 @@ final class QueueProcess {
                 rules.windowCountsOffsets() ? QueueSettings.Window.OFFSETS : QueueSettings.Window.RECORDS,
                 true,
                 rules.deadLetters(),
-                new QueueSettings.Backoff(rules.backoffMs(), rules.backoffMaxMs()),
+                new Backoff(rules.backoffMs(), rules.backoffMaxMs()),
                 rules.delay()
                         ? new QueueSettings.Delay(true, Content.DUE_HEADER, RETENTION_MS)
                         : QueueSettings.Delay.OFF,
