@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-http</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tls</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>

@@ -15,7 +15,6 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
