@@ -9,7 +9,6 @@ import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.GrantedOperations;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /// The permissions that group membership and group administration require. [OffsetAuthorization] covers committed
 /// offsets.
@@ -62,9 +62,8 @@ public final class GroupAuthorization {
     }
 
     private static <Q extends ApiMessage> ApiAuthorization<Q, ApiMessage> member(
-            ApiKeys api, Function<Q, String> groupId) {
-        return ApiAuthorization.of(
-                api, PermissionCheck.wholeRequest(READ, request -> READ.on(groupId.apply(request.data()))));
+            ApiKeys api, Function<Q, @Nullable String> groupId) {
+        return ApiAuthorization.of(api, PermissionCheck.named(READ, groupId));
     }
 
     /// A request without a protocol type or name is invalid for every client, and the handler rejects it.
@@ -82,17 +81,9 @@ public final class GroupAuthorization {
             consumerHeartbeat() {
         return ApiAuthorization.of(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                PermissionCheck.wholeRequest(
-                        READ, request -> READ.on(request.data().groupId())),
+                PermissionCheck.named(READ, data -> data.groupId()),
                 // The coordinator authorizes the topics that match a regular expression.
-                new PermissionCheck<>(List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_REQUEST)), request -> {
-                    List<String> subscribed = request.data().subscribedTopicNames();
-                    if (subscribed == null) return;
-                    boolean allowed = true;
-                    for (String topic : subscribed)
-                        allowed &= request.permissions().authorize(DESCRIBE_TOPIC.on(topic));
-                    if (!allowed) request.reject(DESCRIBE_TOPIC.deniedError());
-                }));
+                PermissionCheck.allNamed(DESCRIBE_TOPIC, data -> data.subscribedTopicNames()));
     }
 
     private static ApiAuthorization<ApiMessage, ListGroupsResponseData> list() {
@@ -143,7 +134,8 @@ public final class GroupAuthorization {
                                                                 .setGroupId(groupId)
                                                                 .setErrorCode(error.code()))))),
                 new PermissionCheck<>(
-                        List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART)),
+                        DESCRIBE_TOPIC,
+                        WhenDenied.REJECT_PART,
                         request -> request.editResponse(response -> {
                             boolean operations = request.data().includeAuthorizedOperations();
                             response.setGroups(response.groups().stream()

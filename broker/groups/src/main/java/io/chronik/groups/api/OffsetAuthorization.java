@@ -67,9 +67,7 @@ public final class OffsetAuthorization {
     private static ApiAuthorization<OffsetCommitRequestData, OffsetCommitResponseData> commit() {
         return ApiAuthorization.of(
                 ApiKeys.OFFSET_COMMIT,
-                PermissionCheck.wholeRequest(
-                        GroupAuthorization.READ,
-                        request -> GroupAuthorization.READ.on(request.data().groupId())),
+                PermissionCheck.named(GroupAuthorization.READ, data -> data.groupId()),
                 PermissionCheck.eachPartChecked(
                         List.of(READ_TOPIC),
                         OffsetCommitRequestData::topics,
@@ -97,12 +95,8 @@ public final class OffsetAuthorization {
     private static ApiAuthorization<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> commitInTransaction() {
         return ApiAuthorization.of(
                 ApiKeys.TXN_OFFSET_COMMIT,
-                PermissionCheck.wholeRequest(
-                        WRITE_TRANSACTION,
-                        request -> WRITE_TRANSACTION.on(request.data().transactionalId())),
-                PermissionCheck.wholeRequest(
-                        GroupAuthorization.READ,
-                        request -> GroupAuthorization.READ.on(request.data().groupId())),
+                PermissionCheck.named(WRITE_TRANSACTION, data -> data.transactionalId()),
+                PermissionCheck.named(GroupAuthorization.READ, data -> data.groupId()),
                 PermissionCheck.eachPartChecked(
                         List.of(READ_TOPIC),
                         TxnOffsetCommitRequestData::topics,
@@ -132,9 +126,7 @@ public final class OffsetAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.OFFSET_DELETE,
                 GroupChanges.READER,
-                PermissionCheck.wholeRequest(
-                        GroupAuthorization.DELETE,
-                        request -> GroupAuthorization.DELETE.on(request.data().groupId())),
+                PermissionCheck.named(GroupAuthorization.DELETE, data -> data.groupId()),
                 PermissionCheck.eachPart(
                         List.of(READ_TOPIC),
                         OffsetDeleteRequestData::topics,

@@ -12,7 +12,6 @@ import io.chronik.server.authorization.AuthorizedRequest;
 import io.chronik.server.authorization.GrantedOperations;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,16 +59,8 @@ public final class ShareAuthorization {
     private static ApiAuthorization<ShareGroupHeartbeatRequestData, ApiMessage> heartbeat() {
         return ApiAuthorization.of(
                 ApiKeys.SHARE_GROUP_HEARTBEAT,
-                PermissionCheck.wholeRequest(
-                        READ, request -> READ.on(request.data().groupId())),
-                new PermissionCheck<>(List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_REQUEST)), request -> {
-                    List<String> subscribed = request.data().subscribedTopicNames();
-                    if (subscribed == null) return;
-                    boolean allowed = true;
-                    for (String topic : subscribed)
-                        allowed &= request.permissions().authorize(DESCRIBE_TOPIC.on(topic));
-                    if (!allowed) request.reject(DESCRIBE_TOPIC.deniedError());
-                }));
+                PermissionCheck.named(READ, data -> data.groupId()),
+                PermissionCheck.allNamed(DESCRIBE_TOPIC, data -> data.subscribedTopicNames()));
     }
 
     private static ApiAuthorization<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> describe() {
@@ -88,7 +79,8 @@ public final class ShareAuthorization {
                                                         .setErrorCode(error.code())),
                                         response.groups()))),
                 new PermissionCheck<>(
-                        List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART)),
+                        DESCRIBE_TOPIC,
+                        WhenDenied.REJECT_PART,
                         request -> request.editResponse(response -> response.setGroups(response.groups().stream()
                                 .map(group -> shown(
                                         group, request.data().includeAuthorizedOperations(), request.permissions()))
@@ -128,8 +120,7 @@ public final class ShareAuthorization {
                                                         .setGroupId(group.groupId())
                                                         .setErrorCode(error.code()))))),
                 new PermissionCheck<>(
-                        List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART)),
-                        ShareAuthorization::checkDescribedTopics));
+                        DESCRIBE_TOPIC, WhenDenied.REJECT_PART, ShareAuthorization::checkDescribedTopics));
     }
 
     /// A denied topic that the request names gets an error, and any other is left out. The handler responds to the
@@ -173,11 +164,8 @@ public final class ShareAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                 ShareChanges.READER,
-                PermissionCheck.wholeRequest(
-                        READ, request -> READ.on(request.data().groupId())),
-                new PermissionCheck<>(
-                        List.of(new Requirement(READ_TOPIC, WhenDenied.REJECT_PART)),
-                        ShareAuthorization::checkAlteredTopics));
+                PermissionCheck.named(READ, data -> data.groupId()),
+                new PermissionCheck<>(READ_TOPIC, WhenDenied.REJECT_PART, ShareAuthorization::checkAlteredTopics));
     }
 
     private static void checkAlteredTopics(
@@ -218,8 +206,7 @@ public final class ShareAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                 ShareChanges.READER,
-                PermissionCheck.wholeRequest(
-                        DELETE, request -> DELETE.on(request.data().groupId())),
+                PermissionCheck.named(DELETE, data -> data.groupId()),
                 PermissionCheck.eachPart(
                         List.of(READ_TOPIC),
                         DeleteShareGroupOffsetsRequestData::topics,

@@ -6,7 +6,6 @@ import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.GrantedOperations;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.HashSet;
 import java.util.List;
@@ -40,26 +39,20 @@ public final class StreamsAuthorization {
     private static ApiAuthorization<StreamsGroupHeartbeatRequestData, ApiMessage> heartbeat() {
         return ApiAuthorization.of(
                 ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                PermissionCheck.wholeRequest(
-                        READ, request -> READ.on(request.data().groupId())),
-                new PermissionCheck<>(List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_REQUEST)), request -> {
-                    if (request.data().topology() == null) return;
-                    Set<String> topics = TopologyChecks.topics(request.data().topology());
+                PermissionCheck.named(READ, data -> data.groupId()),
+                PermissionCheck.allNamed(DESCRIBE_TOPIC, data -> {
+                    if (data.topology() == null) return null;
+                    Set<String> topics = TopologyChecks.topics(data.topology());
                     // A name that no topology may have is invalid for every client, and the handler rejects it.
-                    if (TopologyChecks.nameProblem(topics).isPresent()) return;
-                    boolean allowed = true;
-                    for (String topic : topics) allowed &= request.permissions().authorize(DESCRIBE_TOPIC.on(topic));
-                    if (!allowed) request.reject(DESCRIBE_TOPIC.deniedError());
+                    return TopologyChecks.nameProblem(topics).isPresent() ? null : topics;
                 }),
                 // Only the coordinator's response says which topics are missing, so StreamsTopicCreator checks this.
-                new PermissionCheck<>(List.of(new Requirement(CREATE_TOPIC, WhenDenied.REPORT)), _ -> {}));
+                new PermissionCheck<>(CREATE_TOPIC, WhenDenied.REPORT, _ -> {}));
     }
 
     private static ApiAuthorization<StreamsGroupTopologyDescriptionUpdateRequestData, ApiMessage> updateDescription() {
         return ApiAuthorization.of(
-                ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
-                PermissionCheck.wholeRequest(
-                        READ, request -> READ.on(request.data().groupId())));
+                ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, PermissionCheck.named(READ, data -> data.groupId()));
     }
 
     private static ApiAuthorization<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> describe() {
@@ -74,7 +67,8 @@ public final class StreamsAuthorization {
                                         PermissionCheck.toResponses(rejections, StreamsAuthorization::rejected),
                                         response.groups()))),
                 new PermissionCheck<>(
-                        List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART)),
+                        DESCRIBE_TOPIC,
+                        WhenDenied.REJECT_PART,
                         request -> request.editResponse(response -> {
                             boolean operations = request.data().includeAuthorizedOperations();
                             response.setGroups(response.groups().stream()

@@ -1,18 +1,17 @@
 package io.chronik.transactions.api;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
+import static io.chronik.server.authorization.PermissionCheck.named;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -62,11 +61,6 @@ public final class TransactionAuthorization {
                 list());
     }
 
-    private static <Q extends ApiMessage> PermissionCheck<Q, ApiMessage> named(
-            Permission permission, Function<Q, String> name) {
-        return PermissionCheck.wholeRequest(permission, request -> permission.on(name.apply(request.data())));
-    }
-
     /// Administrators abort hanging transactions with this request.
     private static ApiAuthorization<ApiMessage, ApiMessage> writeMarkers() {
         Permission permission = CLUSTER_ACTION.orOnCluster(AclOperation.ALTER);
@@ -80,14 +74,8 @@ public final class TransactionAuthorization {
     private static ApiAuthorization<InitProducerIdRequestData, ApiMessage> init() {
         return ApiAuthorization.of(
                 ApiKeys.INIT_PRODUCER_ID,
-                PermissionCheck.wholeRequest(WRITE, request -> {
-                    String id = request.data().transactionalId();
-                    return id == null ? null : WRITE.on(id);
-                }),
-                PermissionCheck.wholeRequest(TWO_PHASE_COMMIT, request -> {
-                    String id = request.data().transactionalId();
-                    return id == null || !request.data().enable2Pc() ? null : TWO_PHASE_COMMIT.on(id);
-                }),
+                named(WRITE, InitProducerIdRequestData::transactionalId),
+                named(TWO_PHASE_COMMIT, data -> data.enable2Pc() ? data.transactionalId() : null),
                 PermissionCheck.wholeRequest(
                         IDEMPOTENT_WRITE,
                         request -> request.data().transactionalId() != null
@@ -109,7 +97,7 @@ public final class TransactionAuthorization {
                         request -> request.version() >= FIRST_BROKER_VERSION
                                 ? null
                                 : WRITE.on(request.data().v3AndBelowTransactionalId())),
-                new PermissionCheck<>(List.of(new Requirement(WRITE_TOPIC, WhenDenied.REJECT_PART)), request -> {
+                new PermissionCheck<>(WRITE_TOPIC, WhenDenied.REJECT_PART, request -> {
                     if (request.version() >= FIRST_BROKER_VERSION) return;
                     Map<TopicPartition, Errors> errors = new HashMap<>();
                     boolean allAllowed = true;

@@ -49,13 +49,40 @@ public record PermissionCheck<Q extends ApiMessage, A extends ApiMessage>(
     /// A part that was removed from a request, such as one topic, with its error.
     public record Rejected<P>(P part, Errors error) {}
 
+    /// A custom check of one permission.
+    public PermissionCheck(Permission permission, WhenDenied whenDenied, Consumer<AuthorizedRequest<Q, A>> action) {
+        this(List.of(new Requirement(permission, whenDenied)), action);
+    }
+
     /// Rejects the whole request unless the permission is granted.
     public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> wholeRequest(
             Permission permission, RequestResource<Q, A> resource) {
-        return new PermissionCheck<>(List.of(new Requirement(permission, WhenDenied.REJECT_REQUEST)), request -> {
+        return new PermissionCheck<>(permission, WhenDenied.REJECT_REQUEST, request -> {
             ResourcePermission requested = resource.of(request);
             if (requested != null && !request.permissions().authorize(requested))
                 request.reject(requested.permission().deniedError());
+        });
+    }
+
+    /// Rejects the whole request unless the permission is granted on the resource that it names. A request that names
+    /// none needs no permission.
+    public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> named(
+            Permission permission, Function<Q, @Nullable String> name) {
+        return wholeRequest(permission, request -> {
+            String named = name.apply(request.data());
+            return named == null ? null : permission.on(named);
+        });
+    }
+
+    /// Like [#named], for several resources. Each denial reaches the audit log.
+    public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> allNamed(
+            Permission permission, Function<Q, @Nullable Collection<String>> names) {
+        return new PermissionCheck<>(permission, WhenDenied.REJECT_REQUEST, request -> {
+            Collection<String> all = names.apply(request.data());
+            if (all == null) return;
+            boolean allowed = true;
+            for (String name : all) allowed &= request.permissions().authorize(permission.on(name));
+            if (!allowed) request.reject(permission.deniedError());
         });
     }
 
@@ -145,7 +172,8 @@ public record PermissionCheck<Q extends ApiMessage, A extends ApiMessage>(
     public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> filterResponse(
             Permission permission, BiConsumer<A, Predicate<String>> keep) {
         return new PermissionCheck<>(
-                List.of(new Requirement(permission, WhenDenied.OMIT)),
+                permission,
+                WhenDenied.OMIT,
                 request -> request.editResponse(response ->
                         keep.accept(response, name -> request.permissions().isAllowed(permission.on(name)))));
     }

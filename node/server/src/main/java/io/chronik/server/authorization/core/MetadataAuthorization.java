@@ -60,7 +60,7 @@ final class MetadataAuthorization {
                         .removeIf(topic -> !request.permissions().isAllowed(DESCRIBE.on(topic.name()))));
             else checkTopics(request, request.data().topics());
             request.editResponse(response -> {
-                if (asksForCluster(request.data()))
+                if (request.data().includeClusterAuthorizedOperations())
                     response.setClusterAuthorizedOperations(GrantedOperations.ofCluster(request.permissions()));
                 if (!request.data().includeTopicAuthorizedOperations()) return;
                 for (MetadataResponseTopic topic : response.topics())
@@ -69,10 +69,6 @@ final class MetadataAuthorization {
                                 GrantedOperations.of(request.permissions(), ResourceType.TOPIC, topic.name()));
             });
         }));
-    }
-
-    private static boolean asksForCluster(MetadataRequestData data) {
-        return data.includeClusterAuthorizedOperations();
     }
 
     private static void checkTopics(

@@ -7,7 +7,6 @@ import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.List;
 import java.util.stream.Stream;
@@ -97,8 +96,7 @@ final class RecordAuthorization {
     /// A fetch session reads topics that the request does not name, so the fetch handler itself authorizes each
     /// topic on every fetch. This entry only documents the requirement.
     private static ApiAuthorization<?, ?> fetch() {
-        return ApiAuthorization.of(
-                ApiKeys.FETCH, new PermissionCheck<>(List.of(new Requirement(READ, WhenDenied.REJECT_PART)), _ -> {}));
+        return ApiAuthorization.of(ApiKeys.FETCH, new PermissionCheck<>(READ, WhenDenied.REJECT_PART, _ -> {}));
     }
 
     private static ApiAuthorization<?, ?> listOffsets() {

@@ -3,9 +3,7 @@ package io.chronik.server.authorization.core;
 import io.chronik.api.authorization.Permission;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.PermissionCheck;
-import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
-import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
@@ -33,12 +31,9 @@ public final class ShareFetchAuthorization {
 
     private static <Q extends ApiMessage> ApiAuthorization<Q, ApiMessage> of(
             ApiKeys api, Function<Q, @Nullable String> groupOf) {
-        PermissionCheck<Q, ApiMessage> group = PermissionCheck.wholeRequest(READ_GROUP, request -> {
-            String groupId = groupOf.apply(request.data());
-            return groupId == null ? null : READ_GROUP.on(groupId);
-        });
-        PermissionCheck<Q, ApiMessage> topics =
-                new PermissionCheck<>(List.of(new Requirement(READ_TOPIC, WhenDenied.REJECT_PART)), _ -> {});
-        return ApiAuthorization.of(api, group, topics);
+        return ApiAuthorization.of(
+                api,
+                PermissionCheck.named(READ_GROUP, groupOf),
+                new PermissionCheck<>(READ_TOPIC, WhenDenied.REJECT_PART, _ -> {}));
     }
 }

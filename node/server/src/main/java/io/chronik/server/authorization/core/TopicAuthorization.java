@@ -66,7 +66,8 @@ final class TopicAuthorization {
                                                 .setErrorCode(error.code())
                                                 .setErrorMessage("Authorization failed.")))),
                 new PermissionCheck<>(
-                        List.of(new Requirement(DESCRIBE_CONFIGS, WhenDenied.OMIT)),
+                        DESCRIBE_CONFIGS,
+                        WhenDenied.OMIT,
                         request -> request.editResponse(response -> response.topics().stream()
                                 .filter(topic -> topic.errorCode() == Errors.NONE.code())
                                 .filter(topic -> !request.permissions().isAllowed(DESCRIBE_CONFIGS.on(topic.name())))
