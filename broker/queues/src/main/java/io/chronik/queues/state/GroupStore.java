@@ -23,7 +23,7 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
 
     private CompletableFuture<Summary> summary(SharePartitionKey key, long patienceMs) {
         return client.call(
-                        SummaryApi.API,
+                        StateApi.SUMMARY,
                         key,
                         patienceMs,
                         _ -> new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition()))
@@ -48,7 +48,7 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
     private CompletableFuture<Void> initialize(
             SharePartitionKey key, int replacedEpoch, int stateEpoch, long startOffset) {
         return client.call(
-                        InitializeApi.API,
+                        StateApi.INITIALIZE,
                         key,
                         PATIENCE_MS,
                         _ -> StateTags.withReplacedEpoch(
@@ -64,7 +64,7 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
     @Override
     public CompletableFuture<Void> delete(SharePartitionKey key) {
         var deleted = client.call(
-                DeleteApi.API,
+                StateApi.DELETE,
                 key,
                 PATIENCE_MS,
                 _ -> new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition()));

@@ -32,7 +32,7 @@ final class LeaderStore implements StateStore {
     public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
         long number = sequence.incrementAndGet();
         return client.call(
-                        ReadApi.API,
+                        StateApi.READ,
                         key,
                         PATIENCE_MS,
                         epoch -> StateTags.withStamp(
@@ -46,7 +46,7 @@ final class LeaderStore implements StateStore {
     @Override
     public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
         return client.call(
-                        SummaryApi.API,
+                        StateApi.SUMMARY,
                         key,
                         PEEK_PATIENCE_MS,
                         _ -> StateTags.withPeekEnd(
@@ -77,7 +77,7 @@ final class LeaderStore implements StateStore {
     @Override
     public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
         long number = sequence.incrementAndGet();
-        return client.call(WriteApi.API, key, PATIENCE_MS, epoch -> {
+        return client.call(StateApi.WRITE, key, PATIENCE_MS, epoch -> {
                     var request = requestOf(write)
                             .setPartition(key.partition())
                             .setLeaderEpoch(leaderEpoch)

@@ -39,7 +39,7 @@ final class PeerCalls {
 
     private record Destination(int nodeId, PeerNetwork.Purpose purpose) {}
 
-    private record Batch(StateApi<?, ?> api, String groupId) {}
+    private record Batch(StateApi<?, ?, ?> api, String groupId) {}
 
     private static final class Rounds {
         final List<Attempt<?, ?>> waiting = new ArrayList<>();
@@ -47,14 +47,14 @@ final class PeerCalls {
     }
 
     private static final class Attempt<P, R> {
-        final StateApi<P, R> api;
+        final StateApi<?, P, R> api;
         final SharePartitionKey key;
         final P request;
         final TopicPartition coordinator;
         final int coordinatorEpoch;
         final CompletableFuture<R> result = new CompletableFuture<>();
 
-        Attempt(StateApi<P, R> api, SharePartitionKey key, P request, int partition, int coordinatorEpoch) {
+        Attempt(StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, int coordinatorEpoch) {
             this.api = api;
             this.key = key;
             this.request = request;
@@ -77,9 +77,9 @@ final class PeerCalls {
     /// Fails if there is no response, or as soon as `partition` of the state topic has another leader epoch than
     /// `coordinator`. The call may still take effect then.
     <P, R> CompletableFuture<R> send(
-            StateApi<P, R> api, SharePartitionKey key, P request, int partition, PartitionImage coordinator) {
+            StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, PartitionImage coordinator) {
         Attempt<P, R> attempt = new Attempt<>(api, key, request, partition, coordinator.leaderEpoch());
-        boolean ofLeader = api instanceof ReadApi || api instanceof WriteApi;
+        boolean ofLeader = api.equals(StateApi.READ) || api.equals(StateApi.WRITE);
         var to = new Destination(
                 coordinator.leader(), ofLeader ? PeerNetwork.Purpose.SHARE_STATE : PeerNetwork.Purpose.SHARE_ADMIN);
         lane.execute(() -> {
@@ -131,7 +131,8 @@ final class PeerCalls {
     }
 
     @SuppressWarnings("unchecked") // All attempts of a batch are of its API.
-    private <P, R> CompletableFuture<?> request(PeerConnection peer, StateApi<P, R> api, List<Attempt<?, ?>> attempts) {
+    private <P, R> CompletableFuture<?> request(
+            PeerConnection peer, StateApi<?, P, R> api, List<Attempt<?, ?>> attempts) {
         List<StateApi.OfTopic<P>> topics = new ArrayList<>(attempts.size());
         for (Attempt<?, ?> attempt : attempts) {
             topics.add(new StateApi.OfTopic<>(attempt.key.topicId(), List.of((P) attempt.request)));
@@ -142,8 +143,9 @@ final class PeerCalls {
                         TIMEOUT_MS)
                 .whenComplete((response, failure) -> {
                     if (failure == null) response.release().run();
-                    List<R> results =
-                            failure == null ? api.resultsIn(response.body().data()) : List.of();
+                    List<R> results = failure == null
+                            ? api.toResults().apply(response.body().data())
+                            : List.of();
                     lane.execute(() -> {
                         if (results.size() != attempts.size()) {
                             abandon(attempts);

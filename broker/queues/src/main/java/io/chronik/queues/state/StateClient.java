@@ -18,43 +18,27 @@ import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Takes a call to the share coordinator of its key, on this node or another, and repeats it while the coordinator
 /// moves or loads. Any thread.
-final class StateClient {
+record StateClient(
+        int nodeId,
+        MetadataService metadata,
+        CoordinatorTopic topic,
+        Coordinator<StateShards> local,
+        PeerCalls remote,
+        Lane timers) {
     /// While the coordinator moves or loads. A failover waits this long at most after the new one is ready.
     private static final Backoff BACKOFF = new Backoff(5, 40);
     /// While the coordinator cannot commit, as with too few in-sync replicas.
     private static final long UNAVAILABLE_PAUSE_MS = 250;
 
-    private final int nodeId;
-    private final MetadataService metadata;
-    private final CoordinatorTopic topic;
-    private final Coordinator<StateShards> local;
-    private final PeerCalls remote;
-    private final Lane timers;
-
     private record Call<P, R>(
-            StateApi<P, R> api, SharePartitionKey key, IntFunction<P> request, CompletableFuture<R> result) {}
-
-    StateClient(
-            int nodeId,
-            MetadataService metadata,
-            CoordinatorTopic topic,
-            Coordinator<StateShards> local,
-            PeerCalls remote,
-            Lane timers) {
-        this.nodeId = nodeId;
-        this.metadata = metadata;
-        this.topic = topic;
-        this.local = local;
-        this.remote = remote;
-        this.timers = timers;
-    }
+            StateApi<?, P, R> api, SharePartitionKey key, IntFunction<P> request, CompletableFuture<R> result) {}
 
     /// Creates the state topic if necessary. The future has a result without an error, or fails with the error's
     /// exception; with COORDINATOR_NOT_AVAILABLE after `patienceMs`.
     ///
     /// @param request makes the request of one attempt, given the leader epoch of the coordinator that it goes to
     <P, R> CompletableFuture<R> call(
-            StateApi<P, R> api, SharePartitionKey key, long patienceMs, IntFunction<P> request) {
+            StateApi<?, P, R> api, SharePartitionKey key, long patienceMs, IntFunction<P> request) {
         // Another node would never give a result for it, and the call would be repeated without end.
         if (!StateRecords.canStore(key.groupId()))
             return CompletableFuture.failedFuture(
@@ -76,7 +60,8 @@ final class StateClient {
     private <P, R> void attempt(Call<P, R> call, long pauseMs) {
         if (call.result().isDone()) return;
         var _ = send(call).whenComplete((result, failure) -> {
-            ApiError error = failure == null ? call.api().errorOf(result) : new ApiError(Errors.NOT_COORDINATOR);
+            ApiError error =
+                    failure == null ? call.api().errorOf().apply(result) : new ApiError(Errors.NOT_COORDINATOR);
             if (error.isSuccess()) call.result().complete(result);
             else if (!isPassing(error.error(), call.key())) call.result().completeExceptionally(error.exception());
             else {

@@ -21,13 +21,14 @@ record StateHandler(CoordinatorTopic topic, Coordinator<StateShards> coordinator
                 .replyWith(() -> respond(StateApi.of(request.header().apiKey()), request));
     }
 
-    private <P, R> CompletableFuture<AbstractResponse> respond(StateApi<P, R> api, ClientRequest received) {
+    private <P, R> CompletableFuture<AbstractResponse> respond(StateApi<?, P, R> api, ClientRequest received) {
         StateApi.Request<P> request = api.requestIn(received.body().data());
         boolean incomplete = request.groupId().isEmpty()
                 || request.topics().isEmpty()
                 || request.topics().stream()
                         .anyMatch(asked -> asked.partitions().isEmpty());
-        if (incomplete) return CompletableFuture.completedFuture(api.response(List.of())); // As Kafka does.
+        if (incomplete)
+            return CompletableFuture.completedFuture(api.toResponse().apply(List.of())); // As Kafka does.
         if (!StateRecords.canStore(request.groupId()))
             throw new InvalidRequestException("The group id is too long to be stored.");
         return topic.ready().thenCompose(_ -> {
@@ -37,12 +38,14 @@ record StateHandler(CoordinatorTopic topic, Coordinator<StateShards> coordinator
                 List<CompletableFuture<R>> results = new ArrayList<>();
                 for (P partition : asked.partitions()) {
                     var key = SharePartitionKey.getInstance(
-                            request.groupId(), asked.topicId(), api.partitionOf(partition));
+                            request.groupId(),
+                            asked.topicId(),
+                            api.partitionOf().applyAsInt(partition));
                     results.add(shards.call(api, key, partition));
                 }
                 topics.add(Results.ofAll(results).thenApply(done -> new StateApi.OfTopic<>(asked.topicId(), done)));
             }
-            return Results.ofAll(topics).thenApply(api::response);
+            return Results.ofAll(topics).thenApply(api.toResponse());
         });
     }
 }

@@ -6,6 +6,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorTopic;
@@ -42,11 +43,12 @@ record StateService(
         return of(
                 node,
                 CoordinatorThreads.of("share"),
-                (settings, time) -> StateRuntime.threads(settings.library().shareCoordinatorNumThreads(), time));
+                (settings, time) ->
+                        RuntimeThreads.of(StateShards.NAME, settings.library().shareCoordinatorNumThreads(), time));
     }
 
     static StateService of(
-            Context node, CoordinatorThreads threads, BiFunction<CoordinatorSettings, Time, StateRuntime> runtime) {
+            Context node, CoordinatorThreads threads, BiFunction<CoordinatorSettings, Time, RuntimeThreads> runtime) {
         CoordinatorSettings settings = new CoordinatorSettings(node.settings());
         KnownTopics topics = new KnownTopics(node.metadata()::image);
         Coordinator<StateShards> coordinator = new Coordinator<>(

@@ -96,12 +96,12 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
             // A result, unlike an exception, waits until the state that it rests on is committed.
             var result = storedEpoch == request.stateEpoch()
                     ? new InitializeShareGroupStateResponseData.PartitionResult().setPartition(key.partition())
-                    : InitializeApi.API.failure(key.partition(), new ApiError(Errors.FENCED_STATE_EPOCH));
+                    : StateApi.INITIALIZE.failure(key.partition(), new ApiError(Errors.FENCED_STATE_EPOCH));
             return new CoordinatorResult<>(List.of(), result);
         }
-        var decided = states.library().initializeState(InitializeApi.API.data(StateApi.Request.of(key, request)));
+        var decided = states.library().initializeState(StateApi.INITIALIZE.data(key, request));
         if (!decided.records().isEmpty()) order.onInitialized(key);
-        return resultOf(InitializeApi.API, decided);
+        return resultOf(StateApi.INITIALIZE, decided);
     }
 
     CoordinatorResult<ReadShareGroupStateResponseData.PartitionResult, CoordinatorRecord> read(
@@ -112,9 +112,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
             order.onRead(key, request.leaderEpoch(), stamp);
         });
         var read = resultOf(
-                ReadApi.API,
-                states.library()
-                        .readStateAndMaybeUpdateLeaderEpoch(ReadApi.API.data(StateApi.Request.of(key, request))));
+                StateApi.READ, states.library().readStateAndMaybeUpdateLeaderEpoch(StateApi.READ.data(key, request)));
         if (read.response().errorCode() != Errors.NONE.code()) return read;
         StateExtension extension = states.extensionOf(key);
         StateTags.withExtension(read.response(), extension);
@@ -142,24 +140,23 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
                 throw Errors.FENCED_STATE_EPOCH.exception();
             order.onWrite(key, request.leaderEpoch(), stamp);
         });
-        var decided = states.library().writeState(WriteApi.API.data(StateApi.Request.of(key, request)));
+        var decided = states.library().writeState(StateApi.WRITE.data(key, request));
         extend(key, decided.records(), change);
         pruning.onWrite();
-        return resultOf(WriteApi.API, decided);
+        return resultOf(StateApi.WRITE, decided);
     }
 
     CoordinatorResult<DeleteShareGroupStateResponseData.PartitionResult, CoordinatorRecord> delete(
             SharePartitionKey key, DeleteShareGroupStateRequestData.PartitionData request) {
-        var decided = states.library().deleteState(DeleteApi.API.data(StateApi.Request.of(key, request)));
+        var decided = states.library().deleteState(StateApi.DELETE.data(key, request));
         if (!decided.records().isEmpty()) order.onDeleted(key);
-        return resultOf(DeleteApi.API, decided);
+        return resultOf(StateApi.DELETE, decided);
     }
 
     CoordinatorResult<ReadShareGroupStateSummaryResponseData.PartitionResult, CoordinatorRecord> summary(
             SharePartitionKey key, ReadShareGroupStateSummaryRequestData.PartitionData request) {
-        var summary = resultOf(
-                SummaryApi.API,
-                states.library().readStateSummary(SummaryApi.API.data(StateApi.Request.of(key, request))));
+        var summary =
+                resultOf(StateApi.SUMMARY, states.library().readStateSummary(StateApi.SUMMARY.data(key, request)));
         ShareGroupOffset state = states.stateOf(key);
         if (state != null && state.startOffset() < StateTags.peekEndOf(request).orElse(Long.MIN_VALUE))
             StateTags.addState(summary.response(), StateTags.withExtension(rangesOf(state), states.extensionOf(key)));
@@ -215,8 +212,8 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     }
 
     private static <R> CoordinatorResult<R, CoordinatorRecord> resultOf(
-            StateApi<?, R> api, CoordinatorResult<? extends ApiMessage, CoordinatorRecord> decided) {
+            StateApi<?, ?, R> api, CoordinatorResult<? extends ApiMessage, CoordinatorRecord> decided) {
         return new CoordinatorResult<>(
-                decided.records(), api.resultsIn(decided.response()).getFirst());
+                decided.records(), api.toResults().apply(decided.response()).getFirst());
     }
 }

@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.coordinator.Coordinators;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -16,8 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Utils;
@@ -25,6 +29,10 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorOperationException
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
+import org.apache.kafka.coordinator.share.ShareCoordinatorConfig;
+import org.apache.kafka.coordinator.share.ShareCoordinatorRecordSerde;
+import org.apache.kafka.coordinator.share.metrics.ShareCoordinatorMetrics;
+import org.apache.kafka.coordinator.share.metrics.ShareCoordinatorRuntimeMetrics;
 import org.apache.kafka.server.share.SharePartitionKey;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.slf4j.Logger;
@@ -34,6 +42,8 @@ import org.slf4j.event.Level;
 /// The share coordinator for one incarnation of the state topic: a [StateShard] for each partition that this node
 /// leads, on Kafka's coordinator runtime. It also runs their [Pruning]. Any thread.
 final class StateShards implements CoordinatorShards {
+    static final String NAME = "share-coordinator";
+
     private static final Logger LOG = LoggerFactory.getLogger(StateShards.class);
 
     private final int nodeId;
@@ -52,14 +62,35 @@ final class StateShards implements CoordinatorShards {
             CoordinatorSettings settings,
             KnownTopics topics,
             MemoryPool memory,
-            StateRuntime threads) {
+            RuntimeThreads threads) {
         this.nodeId = nodeId;
         this.ports = ports;
         this.settings = settings;
         this.topics = topics;
         this.memory = memory;
-        this.runtime = threads.build(ports, settings.library(), () -> cachedBufferBytes, this::shard);
+        this.runtime = runtime(threads);
         scheduleSweep();
+    }
+
+    private CoordinatorRuntime<StateShard, CoordinatorRecord> runtime(RuntimeThreads threads) {
+        ShareCoordinatorConfig config = settings.library();
+        Metrics registry = new Metrics(ports.time());
+        ShareCoordinatorMetrics metrics = new ShareCoordinatorMetrics(registry);
+        return threads.runtime(
+                        NAME,
+                        ports,
+                        new ShareCoordinatorRecordSerde(),
+                        config.shareCoordinatorLoadBufferSize(),
+                        new ShareCoordinatorRuntimeMetrics(registry),
+                        (partition, snapshots, _) ->
+                                shard(partition, new StateRecords(config, snapshots, metrics, partition, ports.time())))
+                .withWriteTimeout(Duration.ofMillis(config.shareCoordinatorWriteTimeoutMs()))
+                .withCoordinatorMetrics(metrics)
+                .withCompression(Compression.of(config.shareCoordinatorStateTopicCompressionType())
+                        .build())
+                .withAppendLingerMs(config.shareCoordinatorAppendLingerMs())
+                .withCachedBufferMaxBytesSupplier(() -> cachedBufferBytes)
+                .build();
     }
 
     private StateShard shard(TopicPartition partition, StateRecords states) {
@@ -77,14 +108,14 @@ final class StateShards implements CoordinatorShards {
     }
 
     /// Completes, on a coordinator thread, when all that the result shows is committed. A failure is in the result.
-    <P, R> CompletableFuture<R> call(StateApi<P, R> api, SharePartitionKey key, P request) {
+    <P, R> CompletableFuture<R> call(StateApi<?, P, R> api, SharePartitionKey key, P request) {
         TopicPartition partition = stateTopic(partitionFor(key, ports.partitionCount()));
-        return schedule(partition, shard -> api.apply(shard, key, request))
+        return schedule(partition, shard -> api.operation().apply(shard, key, request))
                 .exceptionally(failure -> api.failure(key.partition(), errorOf(key, failure)));
     }
 
     private static ApiError errorOf(SharePartitionKey key, Throwable failure) {
-        Throwable cause = CoordinatorRequest.causeOf(failure);
+        Throwable cause = ErrorResponses.causeOf(failure);
         if (cause instanceof RejectedExecutionException) return new ApiError(Errors.NOT_COORDINATOR);
         if (Errors.forException(cause) == Errors.MESSAGE_TOO_LARGE) return ApiError.fromThrowable(cause);
         return CoordinatorOperationExceptionHelper.handleOperationException(
@@ -135,7 +166,7 @@ final class StateShards implements CoordinatorShards {
                         ? ports.log().deleteRecords(partition, offset)
                         : CompletableFuture.completedFuture(null))
                 .exceptionally(failure -> {
-                    boolean passing = CoordinatorRequest.causeOf(failure) instanceof RetriableException;
+                    boolean passing = ErrorResponses.causeOf(failure) instanceof RetriableException;
                     LOG.atLevel(passing ? Level.DEBUG : Level.WARN)
                             .addKeyValue("partition", partition)
                             .setCause(failure)
@@ -163,14 +194,12 @@ final class StateShards implements CoordinatorShards {
 
     @Override
     public CompletableFuture<Void> whenIdle() {
-        return CompletableFuture.allOf(runtime.scheduleReadAllOperation("idle", (_, _) -> true).stream()
-                .map(read -> read.handle((_, _) -> null))
-                .toArray(CompletableFuture[]::new));
+        return RuntimeThreads.whenIdle(runtime);
     }
 
     @Override
     public void shutdown() {
-        Utils.closeQuietly(runtime, StateRuntime.NAME);
+        Utils.closeQuietly(runtime, NAME);
     }
 
     private static TopicPartition stateTopic(int partition) {

@@ -7,6 +7,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.LaneThreads;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
@@ -49,6 +50,6 @@ public final class LaneShareStates {
         return StateService.of(
                 node,
                 LaneThreads.of(lanes, loads),
-                (_, _) -> new StateRuntime(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
+                (_, _) -> new RuntimeThreads(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
     }
 }

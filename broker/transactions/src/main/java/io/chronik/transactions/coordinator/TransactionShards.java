@@ -1,11 +1,13 @@
 package io.chronik.transactions.coordinator;
 
-import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.coordinator.CommitPause;
+import io.chronik.server.coordinator.Results;
 import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import io.chronik.transactions.coordinator.TransactionShard.Outcome;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -55,19 +56,15 @@ final class TransactionShards implements CoordinatorShards {
 
     /// What the coordinator needs from its node. `version` is the cluster's transaction version.
     record Services(
-            ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter, MemoryPool memory) {
-        /// Without a memory limit.
-        Services(ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter) {
-            this(ids, markers, version, meter, MemoryPool.unlimited(MemoryKind.TRANSACTIONS));
-        }
-    }
+            ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter, MemoryPool memory) {}
 
-    TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, TransactionRuntime parts) {
+    TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, RuntimeThreads threads) {
         this.topic = settings.stateTopic().name();
         this.ports = ports;
         this.services = services;
         this.metrics = new Metrics(ports.time());
-        this.runtime = parts.runtime(
+        this.runtime = TransactionRuntime.on(
+                threads,
                 ports,
                 settings,
                 metrics,
@@ -99,9 +96,7 @@ final class TransactionShards implements CoordinatorShards {
 
     @Override
     public CompletableFuture<Void> whenIdle() {
-        return CompletableFuture.allOf(runtime.scheduleReadAllOperation("idle", (_, _) -> true).stream()
-                .map(read -> read.handle((_, _) -> null))
-                .toArray(CompletableFuture[]::new));
+        return RuntimeThreads.whenIdle(runtime);
     }
 
     @Override
@@ -169,9 +164,9 @@ final class TransactionShards implements CoordinatorShards {
     CompletableFuture<Map<String, Transaction>> allCommitted(TransactionFilter filter) {
         List<CompletableFuture<Map<String, Transaction>>> parts =
                 runtime.scheduleReadAllOperation("list", (shard, offset) -> shard.allCommitted(filter, offset));
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+        return Results.ofAll(parts).thenApply(shards -> {
             Map<String, Transaction> all = new HashMap<>();
-            parts.forEach(part -> all.putAll(part.join()));
+            shards.forEach(all::putAll);
             return all;
         });
     }
@@ -232,16 +227,10 @@ final class TransactionShards implements CoordinatorShards {
             if (failure == null && aborted) {
                 services.meter.increment(Count.TIMED_OUT);
                 LOG.atInfo().addKeyValue("transactionalId", id).log("Aborted a transaction that timed out");
-            } else if (failure != null && !isGone(failure)) {
+            } else if (failure != null && !(ErrorResponses.causeOf(failure) instanceof NotCoordinatorException)) {
                 again("Could not abort a transaction that timed out", id, failure, () -> abortTimedOut(id, outdated));
             }
         });
-    }
-
-    private static boolean isGone(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof NotCoordinatorException;
     }
 
     private void again(String what, String id, Throwable failure, Runnable work) {

@@ -4,6 +4,7 @@ import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.server.coordinator.CommitPause;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class Transactions {
             CoordinatorLog log,
             TransactionShards.Services services,
             CoordinatorThreads threads,
-            Function<Time, TransactionRuntime> parts) {
+            Function<Time, RuntimeThreads> parts) {
         this.settings = settings;
         this.version = services.version();
         this.coordinator = new Coordinator<>(

@@ -1,10 +1,13 @@
 package io.chronik.transactions.coordinator;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.LaneThreads;
+import io.chronik.coordinators.RuntimeThreads;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -25,8 +28,9 @@ public final class LaneTransactions {
         return new Transactions(
                 settings,
                 log,
-                new TransactionShards.Services(ids, markers, version, TransactionMeter.NONE),
+                new TransactionShards.Services(
+                        ids, markers, version, TransactionMeter.NONE, MemoryPool.unlimited(MemoryKind.TRANSACTIONS)),
                 LaneThreads.of(lanes, loads),
-                _ -> new TransactionRuntime(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
+                _ -> new RuntimeThreads(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
     }
 }

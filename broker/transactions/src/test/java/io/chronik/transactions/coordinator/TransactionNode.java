@@ -9,6 +9,7 @@ import io.chronik.coordinators.InMemoryCoordinatorLog;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.LaneThreads;
+import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
@@ -83,7 +84,7 @@ final class TransactionNode {
                         TransactionMeter.NONE,
                         memory),
                 LaneThreads.of(lanes::lane, lanes.lane()),
-                _ -> new TransactionRuntime(_ -> new LaneEvents(lanes::lane), new LaneExecutor(lanes.lane())));
+                _ -> new RuntimeThreads(_ -> new LaneEvents(lanes::lane), new LaneExecutor(lanes.lane())));
     }
 
     private void elect() {
