@@ -3,6 +3,7 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.Digests;
 import io.chronik.http.AccessLevel;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -11,8 +12,6 @@ import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -97,9 +96,9 @@ final class Assets {
     private static String inlineScriptHash() {
         try (InputStream in = requireNonNull(Assets.class.getResourceAsStream(INDEX))) {
             String script = new String(in.readAllBytes(), UTF_8).replaceFirst("(?s).*?<script>(.*?)</script>.*", "$1");
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.getBytes(UTF_8));
+            byte[] hash = Digests.sha256().digest(script.getBytes(UTF_8));
             return "sha256-" + Base64.getEncoder().encodeToString(hash);
-        } catch (IOException | NoSuchAlgorithmException e) {
+        } catch (IOException e) {
             throw new IllegalStateException("cannot read " + INDEX, e);
         }
     }

@@ -24,7 +24,7 @@ import io.chronik.server.feature.ClusterContext;
 import org.apache.kafka.common.internals.Topic;
 
 /// What serves share consumers on one node. The first request that needs it builds it.
-record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApis apis) implements AutoCloseable {
+record QueueService(SharePartitions partitions, ShareApis apis) implements AutoCloseable {
     private static final long IDLE_MS = 300_000;
 
     static QueueService start(
@@ -53,7 +53,7 @@ record QueueService(SharePartitions partitions, ShareSessions sessions, ShareApi
                 cluster.node().metrics().fetched(),
                 cluster.metadata()::image,
                 node.network().maxFetchBytes());
-        return new QueueService(partitions, sessions, apis);
+        return new QueueService(partitions, apis);
     }
 
     private static QueueConfig configOf(NodeConfig node, ClusterImage image, String groupId, String topic) {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -100,9 +101,7 @@ public record ClusterImage(
 
     /// The same state at another index. Raft's control records take indexes without changing the state.
     public ClusterImage at(long index) {
-        ImageDraft next = new ImageDraft(this);
-        next.appliedIndex = index;
-        return next.build();
+        return edited(next -> next.appliedIndex = index);
     }
 
     /// The topics that node `id` has replicas of, sorted by name.
@@ -150,71 +149,55 @@ public record ClusterImage(
     }
 
     ClusterImage withNodes(PMap<Integer, NodeImage> changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.nodes = changed;
-        return next.build();
+        return edited(next -> next.nodes = changed);
     }
 
     ClusterImage with(ConfigResource resource, PMap<String, String> settings) {
         PMap<ConfigResource, PMap<String, String>> changed =
                 settings.isEmpty() ? configs.minus(resource) : configs.plus(resource, settings);
-        ImageDraft next = new ImageDraft(this);
-        next.configs = changed;
-        return next.build();
+        return edited(next -> next.configs = changed);
     }
 
     ClusterImage withNextProducerId(long id) {
-        ImageDraft next = new ImageDraft(this);
-        next.nextProducerId = id;
-        return next.build();
+        return edited(next -> next.nextProducerId = id);
     }
 
     ClusterImage with(BalancingImage changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.balancing = changed;
-        return next.build();
+        return edited(next -> next.balancing = changed);
     }
 
     ClusterImage withFeature(String name, short level) {
         PMap<String, Short> changed = features.plus(name, level);
-        ImageDraft next = new ImageDraft(this);
-        next.features = changed;
-        return next.build();
+        return edited(next -> next.features = changed);
     }
 
     ClusterImage with(SecurityImage changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.security = changed;
-        return next.build();
+        return edited(next -> next.security = changed);
     }
 
     ClusterImage with(LinksImage changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.links = changed;
-        return next.build();
+        return edited(next -> next.links = changed);
     }
 
     ClusterImage with(RecoveryImage changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.recovery = changed;
-        return next.build();
+        return edited(next -> next.recovery = changed);
     }
 
     ClusterImage with(TiersImage changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.tiers = changed;
-        return next.build();
+        return edited(next -> next.tiers = changed);
     }
 
     ClusterImage withAwaitedGroups(PMap<Uuid, AwaitedGroups> changed) {
-        ImageDraft next = new ImageDraft(this);
-        next.awaitedGroups = changed;
-        return next.build();
+        return edited(next -> next.awaitedGroups = changed);
     }
 
     ClusterImage with(TrashImage changed) {
+        return edited(next -> next.trash = changed);
+    }
+
+    private ClusterImage edited(Consumer<ImageDraft> change) {
         ImageDraft next = new ImageDraft(this);
-        next.trash = changed;
+        change.accept(next);
         return next.build();
     }
 }

@@ -53,12 +53,6 @@ public record ImageDelta(
                 || before.links().mirrors() != after.links().mirrors();
     }
 
-    /// Whether anything in [ClusterImage#tiers] changed. A partition whose remote log changed is also in `partitions`.
-    @SuppressWarnings("ReferenceEquality") // An unchanged part of the image is the same object.
-    public boolean tiers() {
-        return everything || before.tiers() != after.tiers();
-    }
-
     /// The changed partitions of one of `topics` that exist after the change, in order.
     public Collection<Integer> partitionsOf(Uuid topic) {
         SortedSet<Integer> known = partitions.get(topic);

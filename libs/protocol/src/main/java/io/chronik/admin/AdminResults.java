@@ -1,8 +1,10 @@
 package io.chronik.admin;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
@@ -21,9 +23,51 @@ public final class AdminResults {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new Failure(reason(cause), cause);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
+            throw interrupted(e);
         }
+    }
+
+    /// Returns the future's result, or empty if it fails or the wait is interrupted.
+    public static <T> Optional<T> find(Future<T> future) {
+        return find(future, Long.MAX_VALUE);
+    }
+
+    /// Also empty if there is no result within `timeoutMs`.
+    public static <T> Optional<T> find(Future<T> future, long timeoutMs) {
+        try {
+            return Optional.ofNullable(future.get(timeoutMs, TimeUnit.MILLISECONDS));
+        } catch (ExecutionException | java.util.concurrent.TimeoutException _) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /// Waits for the future, and returns why it failed.
+    public static Optional<Throwable> errorOf(Future<?> future) {
+        try {
+            future.get();
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            return Optional.of(e.getCause() == null ? e : e.getCause());
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    /// Sleeps between two polls of the cluster.
+    public static void pause(long delayMs) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(delayMs);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private static Failure interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new Failure("interrupted", cause);
     }
 
     /// Returns one item's result from a response for several items.

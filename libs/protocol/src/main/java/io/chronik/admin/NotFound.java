@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -35,7 +32,7 @@ public final class NotFound {
     }
 
     /// Suggestions are only worth a short wait.
-    private static final long TIMEOUT_SECONDS = 3;
+    private static final long TIMEOUT_MS = 3_000;
 
     private NotFound() {}
 
@@ -121,13 +118,6 @@ public final class NotFound {
     }
 
     private static <T> Collection<T> awaitNames(KafkaFuture<? extends Collection<T>> response) {
-        try {
-            return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return List.of();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
-        }
+        return AdminResults.find(response, TIMEOUT_MS).map(List::<T>copyOf).orElse(List.of());
     }
 }

@@ -1,6 +1,5 @@
 package io.chronik.tls;
 
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class ClientPemKeys {
         inline.remove("ssl.truststore.location");
         inline.remove("ssl.truststore.password");
         inline.put("ssl.truststore.type", "PEM");
-        inline.put("ssl.truststore.certificates", pem(authorities));
+        inline.put("ssl.truststore.certificates", Pem.text(authorities));
         return inline;
     }
 
@@ -53,18 +52,7 @@ public final class ClientPemKeys {
         inline.put(
                 "ssl.keystore.key",
                 Pem.block("PRIVATE KEY", keys.getFirst().key().getEncoded()));
-        inline.put("ssl.keystore.certificate.chain", pem(keys.getFirst().chain()));
+        inline.put("ssl.keystore.certificate.chain", Pem.text(keys.getFirst().chain()));
         return inline;
-    }
-
-    private static String pem(List<X509Certificate> certificates) {
-        StringBuilder text = new StringBuilder();
-        try {
-            for (X509Certificate certificate : certificates)
-                text.append(Pem.block("CERTIFICATE", certificate.getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate that was read can be written", e);
-        }
-        return text.toString();
     }
 }

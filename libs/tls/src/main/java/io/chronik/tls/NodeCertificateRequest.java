@@ -1,14 +1,12 @@
 package io.chronik.tls;
 
+import io.chronik.base.Digests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,12 +52,6 @@ public final class NodeCertificateRequest {
 
     /// The SHA-256 of the public key in its X.509 encoding.
     private static String fingerprint(KeyPair keys) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digests.sha256Hex(keys.getPublic().getEncoded());
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.tls;
 
+import io.chronik.host.files.DamagedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,9 +50,7 @@ final class NodeKey {
     /// Replaces `file` atomically. The content is never readable by other users, not even while it is written.
     static void write(Path file, String text) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
-        if (directory != null && !Files.isDirectory(directory))
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        if (directory != null && !Files.isDirectory(directory)) DamagedFiles.createPrivateFolder(directory);
         Path unfinished = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(unfinished);
         try (FileChannel channel = FileChannel.open(

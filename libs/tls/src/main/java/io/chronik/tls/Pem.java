@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
@@ -13,6 +14,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -116,6 +118,17 @@ public final class Pem {
     public static String block(String kind, byte[] bytes) {
         String base64 = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
         return "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n";
+    }
+
+    public static String text(Collection<X509Certificate> certificates) {
+        try {
+            StringBuilder text = new StringBuilder();
+            for (X509Certificate certificate : certificates)
+                text.append(block("CERTIFICATE", certificate.getEncoded()));
+            return text.toString();
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("cannot encode a certificate", e);
+        }
     }
 
     private static List<Block> blocks(String text) {

@@ -10,11 +10,9 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.transport.ReservedPort;
 import io.chronik.server.Node;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -23,7 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 
 /// The AOT training run for nodes. The launcher runs it once per build and JVM with `-XX:AOTCacheOutput`, so that
 /// the JVM caches the classes needed for startup, crash recovery and failover.
@@ -179,11 +177,9 @@ final class NodeRehearsal {
 
     /// A node that started late may still be writing here. Leftover files are no reason to lose the cache.
     private static void delete(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            Utils.delete(directory.toFile());
+        } catch (IOException e) {
             System.err.println("AOT training: cannot delete the temporary directory: " + e);
         }
     }

@@ -4,11 +4,8 @@ import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.client.WaitOptions;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +20,7 @@ import picocli.CommandLine.Option;
             "The point is kept for chronik.backup.retention.ms."
         },
         footer = {"", "Examples:", "  chronik backup now", "  chronik backup now --max-wait 600"})
-final class BackupNow implements Callable<Integer> {
+final class BackupNow extends ConnectedCommand {
     @Option(
             names = "--replace",
             description = "Succeed the backup of another cluster in the same store, which then expires after"
@@ -32,16 +29,6 @@ final class BackupNow implements Callable<Integer> {
 
     @Mixin
     private final WaitOptions waiting = new WaitOptions();
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Override
     public Integer call() {

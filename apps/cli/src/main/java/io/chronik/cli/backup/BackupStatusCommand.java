@@ -3,13 +3,10 @@ package io.chronik.cli.backup;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.BackupViews;
 import io.chronik.tiers.store.NodeStores;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,19 +19,10 @@ import picocli.CommandLine.Mixin;
                     + " another problem."
         },
         footer = {"", "Examples:", "  chronik backup status", "  chronik backup status --url s3://acme-chronik/prod"})
-final class BackupStatusCommand implements Callable<Integer> {
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
+final class BackupStatusCommand extends ConnectedCommand {
 
     @Mixin
     private final BackupLocation location = new BackupLocation();
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Override
     public Integer call() {

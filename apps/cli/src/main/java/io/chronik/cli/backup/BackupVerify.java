@@ -1,6 +1,6 @@
 package io.chronik.cli.backup;
 
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.point.BackupKey;
@@ -9,7 +9,6 @@ import io.chronik.tiers.backup.verify.Verification;
 import io.chronik.tiers.store.NodeStores;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Option;
             "It needs no cluster, and downloads all records. Exits with 1 if an object is missing, damaged or unreadable."
         },
         footer = {"", "Examples:", "  chronik backup verify --url s3://acme-chronik/prod --key-file backup.key"})
-final class BackupVerify implements Callable<Integer> {
+final class BackupVerify extends BaseCommand {
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
@@ -35,10 +34,6 @@ final class BackupVerify implements Callable<Integer> {
 
     @Mixin
     private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Override
     public Integer call() {

@@ -15,10 +15,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// `chronik cluster rebalance`.
 @Command(
@@ -48,10 +45,6 @@ public final class RebalanceCommand extends ClientCommand {
     /// `status` is `planned`, `moving`, `done`, `cancelled` or `idle`.
     private record Result(String status, Optional<MovesPlan> plan, BalancingStatus balancer) {}
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Option(names = "--dry-run", description = "Show the plan, without changing anything.")
     private boolean dryRun;
 
@@ -79,9 +72,7 @@ public final class RebalanceCommand extends ClientCommand {
                 .filter(given -> given)
                 .count();
         if (actions > 1) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--status, --cancel and --auto cannot be combined with other actions; pass one");
+            throw usage("--status, --cancel and --auto cannot be combined with other actions; pass one");
         }
         boolean startsMoves = !status && !cancel && automatic == null;
         moves.checkUsage(spec.commandLine(), startsMoves, "starting a rebalance");

@@ -19,10 +19,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// `chronik cluster replicate`.
 @Command(
@@ -41,10 +38,6 @@ public final class ReplicateCommand extends ClientCommand {
     /// `status` is `planned`, `moving` or `done`.
     private record Result(String status, List<String> topics, MovesPlan plan, List<String> notes) {}
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Option(
             names = {"-r", "--replication-factor", "--replicas"},
             paramLabel = "COUNT",
@@ -61,7 +54,7 @@ public final class ReplicateCommand extends ClientCommand {
     @Override
     protected void checkUsage() {
         if (replicationFactor < 2) {
-            throw new ParameterException(spec.commandLine(), "--replication-factor must be at least 2");
+            throw usage("--replication-factor must be at least 2");
         }
         moves.checkUsage(spec.commandLine(), true, "replicating topics");
     }

@@ -1,8 +1,8 @@
 package io.chronik.cli.cluster;
 
 import io.chronik.admin.Failure;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Confirmation;
-import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
@@ -21,13 +21,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 /// `chronik cluster recover`.
 
 @Command(
@@ -46,18 +42,10 @@ import picocli.CommandLine.Spec;
             "  chronik cluster recover --data-dir /var/lib/chronik",
             "  chronik cluster recover --data-dir /mnt/node-1 --data-dir /mnt/node-4 --yes -o json",
         })
-final class RecoverCommand implements Callable<Integer> {
+final class RecoverCommand extends BaseCommand {
 
     /// `report` is empty if the run only completes an interrupted one.
     record Result(boolean dryRun, Optional<RecoveryReport> report, List<String> backups) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Mixin
     private final Output output = new Output();
@@ -93,11 +81,8 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (directories.isEmpty())
-            throw new ParameterException(
-                    spec.commandLine(), "missing --data-dir; pass the data directory of each surviving node");
-        if (maxReplicationFactor < 1)
-            throw new ParameterException(spec.commandLine(), "--max-replication-factor must be at least 1");
+        if (directories.isEmpty()) throw usage("missing --data-dir; pass the data directory of each surviving node");
+        if (maxReplicationFactor < 1) throw usage("--max-replication-factor must be at least 1");
         var request = new ClusterRecovery.Request(
                 directories, dryRun, !skipProbe, !skipBackup, maxReplicationFactor, System.currentTimeMillis());
         var formats = new InternalFormats(

@@ -1,24 +1,19 @@
 package io.chronik.cli.completion;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik completion`.
 @Command(
@@ -38,14 +33,7 @@ import picocli.CommandLine.Spec;
             "",
             "The distribution also includes the scripts in share/.",
         })
-public final class CompletionCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
+public final class CompletionCommand extends BaseCommand {
 
     @Parameters(paramLabel = "bash|zsh|fish", arity = "0..1", description = "The shell to print the script for.")
     private @Nullable Shell shell;
@@ -67,7 +55,7 @@ public final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (shell == null && share == null) {
-            throw new ParameterException(spec.commandLine(), "missing shell; choose bash, zsh or fish");
+            throw usage("missing shell; choose bash, zsh or fish");
         }
         Map<String, List<String>> words = CompletionWords.of(commands.get());
         if (share != null) {

@@ -9,16 +9,12 @@ import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSummary;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.trash.TrashClient;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.HelpOption;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -26,9 +22,7 @@ import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.KafkaFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik completion names topics`, which the completion scripts run while the user waits. Prints one name per
 /// line. On an error or a timeout it prints nothing.
@@ -37,7 +31,7 @@ import picocli.CommandLine.Spec;
         hidden = true,
         description = "Print names from the cluster, for the completion scripts.",
         footer = {"", "Examples:", "  chronik completion names topics"})
-final class NamesCommand implements Callable<Integer> {
+final class NamesCommand extends BaseCommand {
     private static final long TIMEOUT_MS = 1_500;
     /// Names with whitespace or control characters cannot be offered as one word on one line.
     private static final String WORD = "[^\\s\\p{C}]+";
@@ -54,16 +48,8 @@ final class NamesCommand implements Callable<Integer> {
         trash
     }
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(
             paramLabel = "topics|groups|nodes|transactions|subjects|links|clients|trash",
@@ -83,14 +69,7 @@ final class NamesCommand implements Callable<Integer> {
     private Collection<String> fetchWithTimeout() {
         FutureTask<Collection<String>> names = new FutureTask<>(this::fetch);
         Thread.ofPlatform().daemon().name("names").start(names);
-        try {
-            return names.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return List.of();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
-        }
+        return AdminResults.find(names, TIMEOUT_MS).orElse(List.of());
     }
 
     private Collection<String> fetch() {

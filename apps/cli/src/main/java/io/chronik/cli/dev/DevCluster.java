@@ -1,7 +1,8 @@
 package io.chronik.cli.dev;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
 import io.chronik.host.config.validation.DataDirectoryValidator;
@@ -10,16 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik dev cluster`: starts the nodes in the background and returns when they are ready.
 @Command(
@@ -37,7 +34,7 @@ import picocli.CommandLine.Spec;
             "  chronik dev cluster 5 --set num.partitions=12",
             "  chronik dev stop",
         })
-final class DevCluster implements Callable<Integer> {
+final class DevCluster extends BaseCommand {
     private static final int MAX_NODES = 50;
     private static final long POLL_MS = 50;
     private static final String READY = "Chronik is ready";
@@ -48,16 +45,8 @@ final class DevCluster implements Callable<Integer> {
     /// A node that was just started. `logged` is the size of its log before the start.
     private record Starting(DevNode node, Process process, long logged) {}
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Mixin
     private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(paramLabel = "N", arity = "0..1", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int count;
@@ -91,11 +80,10 @@ final class DevCluster implements Callable<Integer> {
     @Override
     public Integer call() {
         if (count < 1 || count > MAX_NODES) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot start " + count + " nodes; use a number from 1 to " + MAX_NODES);
+            throw usage("cannot start " + count + " nodes; use a number from 1 to " + MAX_NODES);
         }
         DataDirectoryValidator.problem(directory.toString(), System.getenv()).ifPresent(problem -> {
-            throw new ParameterException(spec.commandLine(), "--dir " + directory + ": " + problem);
+            throw usage("--dir " + directory + ": " + problem);
         });
         Path home = directory.toAbsolutePath().normalize();
         DevClusterFile before = DevClusterFile.read(home).orElse(new DevClusterFile(count, List.of()));
@@ -207,7 +195,7 @@ final class DevCluster implements Callable<Integer> {
                 throw new Failure("timeout waiting for node " + starting.node.id() + " to become ready; see "
                         + starting.node.log() + ", or stop all nodes with `chronik dev stop`");
             }
-            pause();
+            AdminResults.pause(POLL_MS);
         }
     }
 
@@ -228,15 +216,6 @@ final class DevCluster implements Callable<Integer> {
             return lines.isEmpty() ? "(empty)" : lines.getLast();
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
-        }
-    }
-
-    private static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.chronik.cli.dev;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
 import java.nio.file.Path;
@@ -9,14 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The base class of the commands that stop or kill nodes of a development cluster.
-abstract class DevShutdownCommand implements Callable<Integer> {
+abstract class DevShutdownCommand extends BaseCommand {
     private static final long TIMEOUT_SECONDS = 30;
     private static final long POLL_MS = 20;
 
@@ -24,10 +24,6 @@ abstract class DevShutdownCommand implements Callable<Integer> {
 
     @Mixin
     private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Option(
             names = {"-d", "--dir"},
@@ -71,18 +67,13 @@ abstract class DevShutdownCommand implements Callable<Integer> {
     /// Polls instead of using `onExit`, which would also wait until the process has been reaped.
     private static String await(DevNode node, ProcessHandle process, boolean kill) {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        try {
-            while (node.process().isPresent()) {
-                if (System.nanoTime() > deadlineNs) {
-                    boolean _ = process.destroyForcibly();
-                    return "killed after " + TIMEOUT_SECONDS + " s";
-                }
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        while (node.process().isPresent()) {
+            if (System.nanoTime() > deadlineNs) {
+                boolean _ = process.destroyForcibly();
+                return "killed after " + TIMEOUT_SECONDS + " s";
             }
-            return kill ? "killed" : "stopped";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
+            AdminResults.pause(POLL_MS);
         }
+        return kill ? "killed" : "stopped";
     }
 }

@@ -4,8 +4,8 @@ import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -38,7 +38,7 @@ final class DevStop extends DevShutdownCommand {
     private static void delete(Path home, DevClusterFile file) {
         try {
             for (DevNode node : file.nodes()) {
-                deleteTree(Path.of(node.directory()));
+                Utils.delete(Path.of(node.directory()).toFile());
             }
             Files.deleteIfExists(home.resolve(DevClusterFile.NAME));
             try (Stream<Path> rest = Files.list(home)) {
@@ -49,17 +49,6 @@ final class DevStop extends DevShutdownCommand {
             Files.delete(home);
         } catch (IOException e) {
             throw new Failure("cannot delete all of " + home + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static void deleteTree(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> walk = Files.walk(tree)) {
-            for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
         }
     }
 }

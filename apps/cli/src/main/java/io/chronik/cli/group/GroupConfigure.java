@@ -12,11 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik group config`.
 @Command(
@@ -34,9 +31,6 @@ import picocli.CommandLine.Spec;
             "  chronik group config workers --delete-config chronik.share.retry.backoff.ms",
         })
 final class GroupConfigure extends ClientCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "GROUP", description = "The group ID.")
     private String group = "";
@@ -62,10 +56,6 @@ final class GroupConfigure extends ClientCommand {
         for (String key : deletedConfigs) {
             if (configs.containsKey(key)) throw usage(key + " cannot be both changed and reset");
         }
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     private boolean changes() {

@@ -27,10 +27,9 @@ final class LinkAlter extends LinkClientCommand {
     private final LinkOptions options = new LinkOptions();
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
         if (options.isEmpty())
-            throw usageError(
-                    "nothing to change; use --source, --source-config, --topics, --exclude, --throttle or --sync");
+            throw usage("nothing to change; use --source, --source-config, --topics, --exclude, --throttle or --sync");
     }
 
     @Override

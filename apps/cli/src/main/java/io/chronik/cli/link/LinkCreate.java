@@ -46,15 +46,15 @@ final class LinkCreate extends LinkClientCommand {
     private boolean dryRun;
 
     @Override
-    void checkUsage() {
-        if (!options.hasSource()) throw usageError(NO_SOURCE);
+    protected void checkUsage() {
+        if (!options.hasSource()) throw usage(NO_SOURCE);
     }
 
     @Override
     int run(LinkClient links) {
         LinkAlteration given = options.given(output);
         LinkSpec spec = new LinkSpec(
-                given.source().orElseThrow(() -> usageError(NO_SOURCE)),
+                given.source().orElseThrow(() -> usage(NO_SOURCE)),
                 given.properties().orElseGet(() -> new SourceProperties(Map.of())),
                 given.topics().orElse(List.of()),
                 given.excludedTopics().orElse(List.of()),

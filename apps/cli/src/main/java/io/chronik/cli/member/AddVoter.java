@@ -7,11 +7,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik node add-voter`.
 @Command(
@@ -24,9 +21,6 @@ import picocli.CommandLine.Spec;
             "  chronik node add-voter 4 --address 10.0.0.4:9093",
         })
 final class AddVoter extends ClientCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
@@ -60,8 +54,7 @@ final class AddVoter extends ClientCommand {
             return Optional.empty();
         }
         HostPort parsed = HostPort.parse(address)
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "--address " + address + " is not HOST:PORT, for example 10.0.0.4:9093"));
+                .orElseThrow(() -> usage("--address " + address + " is not HOST:PORT, for example 10.0.0.4:9093"));
         return Optional.of(new RaftVoterEndpoint(listener, parsed.host(), parsed.port()));
     }
 }

@@ -7,7 +7,6 @@ import io.chronik.admin.cluster.NodeDrainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -81,31 +80,14 @@ final class Voters {
     private static void withRetries(Supplier<KafkaFuture<Void>> change, Class<? extends Throwable> done) {
         long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         for (int attempt = 0; ; attempt++) {
-            try {
-                change.get().get();
+            Throwable cause = AdminResults.errorOf(change.get()).orElse(null);
+            if (cause == null || (attempt > 0 && done.isInstance(cause))) {
                 return;
-            } catch (ExecutionException e) {
-                Throwable cause = e.getCause() == null ? e : e.getCause();
-                if (attempt > 0 && done.isInstance(cause)) {
-                    return;
-                }
-                if (!(cause instanceof RetriableException) || System.nanoTime() > deadlineNs) {
-                    throw new Failure(AdminResults.reason(cause), cause);
-                }
-                pause();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new Failure("interrupted", e);
             }
-        }
-    }
-
-    private static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
+            if (!(cause instanceof RetriableException) || System.nanoTime() > deadlineNs) {
+                throw new Failure(AdminResults.reason(cause), cause);
+            }
+            AdminResults.pause(PAUSE_MS);
         }
     }
 }

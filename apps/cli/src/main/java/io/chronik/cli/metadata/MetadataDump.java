@@ -2,7 +2,7 @@ package io.chronik.cli.metadata;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.segment.SegmentFileScanner;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.MalformedCommand;
@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.ControlRecordUtils;
@@ -26,10 +25,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik metadata dump`. It only reads files. On a running node, the last records may be missing or incomplete,
 /// so stop the node or copy the directory first for a consistent view.
@@ -45,17 +41,9 @@ import picocli.CommandLine.Spec;
             "  chronik metadata dump chronik-data",
             "  chronik metadata dump chronik-data | jq -c 'select(.command.type == \"SetPartitionLeader\")'",
         })
-final class MetadataDump implements Callable<Integer> {
+final class MetadataDump extends BaseCommand {
     private static final String LOG = "metadata/__cluster_metadata-0";
     private static final String SEGMENT = "[0-9]{20}\\.log";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(paramLabel = "DIR", description = "A node's data directory, or the metadata log directory inside it.")
     private Path directory = Path.of("");

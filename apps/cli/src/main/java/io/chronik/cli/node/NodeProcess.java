@@ -9,6 +9,7 @@ import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.Causes;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.host.startup.StartFailure;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityMode;
@@ -173,11 +174,7 @@ public final class NodeProcess {
     /// Blocks until SIGTERM or SIGINT triggers the shutdown hook, which ends the process.
     private static void awaitSignal() {
         CountDownLatch never = new CountDownLatch(1);
-        try {
-            never.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(never::await);
     }
 
     /// Runs in the shutdown hook. Halts, because the JVM would otherwise report the signal with exit code 143. A

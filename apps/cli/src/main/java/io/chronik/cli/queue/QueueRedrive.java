@@ -19,11 +19,8 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik queue redrive`.
 @Command(
@@ -81,10 +78,6 @@ final class QueueRedrive extends ClientCommand {
     @Option(names = "--dry-run", description = "Count what would be returned, and change nothing.")
     private boolean dryRun;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     private RedriveFilter filter = RedriveFilter.ALL;
     private RedriveCounts counts = RedriveCounts.NONE;
 
@@ -95,7 +88,7 @@ final class QueueRedrive extends ClientCommand {
             if (limit < 1) throw new Failure("--limit must be at least 1");
             filter = filterOptions.filter(Instant.now());
         } catch (Failure invalid) {
-            throw new ParameterException(spec.commandLine(), invalid.getMessage());
+            throw usage(invalid.getMessage());
         }
     }
 

@@ -10,9 +10,9 @@ import io.chronik.admin.record.FilterHint;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Terminal;
 import java.io.PrintWriter;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -32,11 +31,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik consume`. By default it assigns the partitions itself, starts at `--from` and commits nothing. With
 /// `-g` it joins a consumer group and commits what it has printed, and with `--share` a share group.
@@ -60,7 +56,7 @@ import picocli.CommandLine.Spec;
             "  chronik consume jobs --share -g workers -n 1 --ack reject",
             "  chronik consume orders -e -f '%%t [%%p] %%o %%k: %%s\\n'",
         })
-public final class ConsumeCommand implements Callable<Integer> {
+public final class ConsumeCommand extends BaseCommand {
     /// Kafka's `isolation.level` values.
     enum Isolation {
         read_uncommitted,
@@ -80,16 +76,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         text
     }
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names.")
     private List<String> topics = List.of();
@@ -295,14 +283,6 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private void rejectWithShare(String option, String reason) {
         if (isGiven(option)) throw usage("--share and " + option + " cannot be combined, because " + reason);
-    }
-
-    private boolean isGiven(String option) {
-        return spec.commandLine().getParseResult().hasMatchedOption(option);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     private RecordPrinter.Rendering rendering() {

@@ -3,10 +3,8 @@ package io.chronik.cli.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
 import io.chronik.host.text.TextFile;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,11 +26,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik produce`.
 @Command(
@@ -53,7 +47,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exits with 1 if any record was not acknowledged.",
         })
-public final class ProduceCommand implements Callable<Integer> {
+public final class ProduceCommand extends ConnectedCommand {
     /// Kafka's compression codecs, spelled as users type them.
     enum Compression {
         none,
@@ -64,16 +58,6 @@ public final class ProduceCommand implements Callable<Integer> {
     }
 
     private static final int MAX_REQUEST_BYTES = 64 * 1024 * 1024;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
@@ -148,14 +132,10 @@ public final class ProduceCommand implements Callable<Integer> {
     @Mixin
     private final EncodingOptions encoding = new EncodingOptions();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         if (encoding.encodesKeys() && key == null && keyDelimiter.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "a key schema needs keys; pass -K or -k");
+            throw usage("a key schema needs keys; pass -K or -k");
         }
         Supplier<List<Header>> parsedHeaders = headersOfRecord();
         ProduceReport report = new ProduceReport(output, quiet);
@@ -195,7 +175,7 @@ public final class ProduceCommand implements Callable<Integer> {
         List<Header> given = parseHeaders(headers);
         if (delay == null) return () -> given;
         if (given.stream().anyMatch(header -> header.key().equals(DueHeader.NAME))) {
-            throw new ParameterException(spec.commandLine(), "pass either --delay or -H " + DueHeader.NAME);
+            throw usage("pass either --delay or -H " + DueHeader.NAME);
         }
         DueHeader due = new DueHeader(delay);
         try (Admin admin = connection.admin()) {

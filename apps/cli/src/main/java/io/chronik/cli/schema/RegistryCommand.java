@@ -6,34 +6,13 @@ import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
+import io.chronik.cli.client.ConnectedCommand;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// The base class of commands that use the cluster's schema registry. `run` returns the exit code.
-abstract class RegistryCommand implements Callable<Integer> {
+abstract class RegistryCommand extends ConnectedCommand {
     private static final int SUBJECT_NOT_FOUND = 40401;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Override
     public final Integer call() {
@@ -48,18 +27,11 @@ abstract class RegistryCommand implements Callable<Integer> {
         }
     }
 
-    /// Validates the options before connecting.
-    void checkUsage() {}
-
     abstract int run(RegistryClient client);
 
     /// The subject that must exist, if the command has one.
     Optional<String> requiredSubject() {
         return Optional.empty();
-    }
-
-    final ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     private Failure withSuggestion(Failure failure, RegistryClient client) {

@@ -65,7 +65,7 @@ final class SchemaCompare extends RegistryCommand {
     private boolean exitCode;
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
         if (file != null && to != null) throw usage("-f replaces the version TO; pass only one of them");
     }
 

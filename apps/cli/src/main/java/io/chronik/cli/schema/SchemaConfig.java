@@ -56,7 +56,7 @@ final class SchemaConfig extends RegistryCommand {
     private boolean reset;
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
         // An unset shell variable must not change the whole registry.
         if (subject != null && subject.isEmpty()) throw usage("the subject is empty; omit it for the whole registry");
         if (reset && (compatibility != null || mode != null))

@@ -53,7 +53,7 @@ final class SchemaGet extends RegistryCommand {
     private boolean raw;
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
         if (subject.isEmpty() && id == null && guid == null) throw usage("pass a subject, --id or --guid");
         if (Stream.of(version, id, guid).filter(Objects::nonNull).count() > 1)
             throw usage("pass only one of --version, --id and --guid");

@@ -60,7 +60,7 @@ final class SchemaImport extends RegistryCommand {
     private final SourceOptions options = new SourceOptions();
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
         options.misuse(isUrl()).ifPresent(reason -> {
             throw usage(reason);
         });

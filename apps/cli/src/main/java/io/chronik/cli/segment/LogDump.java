@@ -1,14 +1,13 @@
 package io.chronik.cli.segment;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,13 +28,9 @@ import picocli.CommandLine.Parameters;
             "  chronik log dump --records 00000000000000000000.log",
             "  chronik log dump 00000000000000000000.timeindex -o json",
         })
-final class LogDump implements Callable<Integer> {
+final class LogDump extends BaseCommand {
     @Mixin
     private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(
             paramLabel = "FILE",

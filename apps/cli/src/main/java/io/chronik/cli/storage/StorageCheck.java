@@ -1,7 +1,7 @@
 package io.chronik.cli.storage;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Output;
 import io.chronik.host.config.ConfigProblem;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,12 +42,8 @@ import picocli.CommandLine.Parameters;
             "",
             "As for chronik start, --set overrides KAFKA_* environment variables, which override the --config file."
         })
-final class StorageCheck implements Callable<Integer> {
+final class StorageCheck extends BaseCommand {
     private record Result(String url, boolean usable, List<StoreCheck.Step> steps, List<String> owners) {}
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Mixin
     private final Output output = new Output();

@@ -4,14 +4,10 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.admin.storage.StoreOwner;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.output.Table;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 /// `chronik storage claim`.
 
@@ -24,16 +20,7 @@ import picocli.CommandLine.Option;
                     + " objects that it does not refer to, also those of the previous owner."
         },
         footer = {"", "Examples:", "  chronik storage claim", "  chronik storage claim --force"})
-final class StorageClaimCommand implements Callable<Integer> {
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
+final class StorageClaimCommand extends ConnectedCommand {
 
     @Option(names = "--force", description = "Claim the store. Without it, the command only says what would happen.")
     private boolean force;

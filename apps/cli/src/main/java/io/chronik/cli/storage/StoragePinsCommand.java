@@ -3,15 +3,11 @@ package io.chronik.cli.storage;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.admin.storage.StoreOwner;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.output.Table;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 /// `chronik storage pins`.
 
@@ -22,16 +18,7 @@ import picocli.CommandLine.Option;
             "Objects that such a cluster has pinned are not deleted. It removes its pin when it needs none of them."
         },
         footer = {"", "Examples:", "  chronik storage pins", "  chronik storage pins --remove 5L6g3nShT-eMCtK--X86sw"})
-final class StoragePinsCommand implements Callable<Integer> {
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
+final class StoragePinsCommand extends ConnectedCommand {
 
     @Option(
             names = "--remove",

@@ -1,13 +1,11 @@
 package io.chronik.cli.topic;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.Output;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// A lookup of something that a command can do without. Its request goes to the first bootstrap server, which may hang
 /// while the others work, so it must neither fail the command nor hold it up for long.
@@ -20,13 +18,8 @@ final class BoundedLookup {
     static <T> Optional<T> of(Callable<T> request, ConnectionOptions connection, Output output, String warning) {
         FutureTask<T> lookup = new FutureTask<>(request);
         Thread.ofPlatform().daemon().name("lookup").start(lookup);
-        try {
-            return Optional.of(lookup.get(Math.min(MAX_WAIT_MS, connection.timeoutMs()), TimeUnit.MILLISECONDS));
-        } catch (ExecutionException | TimeoutException e) {
-            output.warn(warning);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return Optional.empty();
+        Optional<T> found = AdminResults.find(lookup, Math.min(MAX_WAIT_MS, connection.timeoutMs()));
+        if (found.isEmpty()) output.warn(warning);
+        return found;
     }
 }

@@ -29,11 +29,8 @@ import org.apache.kafka.common.errors.NetworkException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik topic alter`.
 @Command(
@@ -48,9 +45,6 @@ import picocli.CommandLine.Spec;
             "  chronik topic alter orders --replication-factor 3",
         })
 final class TopicAlter extends ClientCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
@@ -93,12 +87,10 @@ final class TopicAlter extends ClientCommand {
     @Override
     protected void checkUsage() {
         if (configs.isEmpty() && deletedConfigs.isEmpty() && partitions == null && replicationFactor == null) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "nothing to change; pass -c KEY=VALUE, --delete-config KEY, -p COUNT or -r COUNT");
+            throw usage("nothing to change; pass -c KEY=VALUE, --delete-config KEY, -p COUNT or -r COUNT");
         }
         if (replicationFactor != null && replicationFactor < 1) {
-            throw new ParameterException(spec.commandLine(), "--replication-factor must be at least 1");
+            throw usage("--replication-factor must be at least 1");
         }
         moves.checkUsage(spec.commandLine(), replicationFactor != null, "--replication-factor");
     }

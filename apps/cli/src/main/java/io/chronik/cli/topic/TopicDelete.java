@@ -23,11 +23,8 @@ import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik topic delete`.
 @Command(
@@ -45,9 +42,6 @@ import picocli.CommandLine.Spec;
             "  chronik topic delete orders --purge",
         })
 final class TopicDelete extends ClientCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
@@ -72,8 +66,7 @@ final class TopicDelete extends ClientCommand {
     @Override
     protected void checkUsage() {
         if (id != null && (!purge || regex || dryRun || names.size() > 1)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--id needs --purge and one topic name, without --regex or --dry-run");
+            throw usage("--id needs --purge and one topic name, without --regex or --dry-run");
         }
     }
 

@@ -18,11 +18,9 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik topic restore`.
 @Command(
@@ -46,10 +44,6 @@ import picocli.CommandLine.Spec;
 final class TopicRestore extends ClientCommand {
     /// The node searches the backup points, and reads a segment of each partition to find a time.
     private static final int BACKUP_TIMEOUT_MS = 600_000;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "DELETED-TOPIC", description = "The name that the topic had.")
     private String name = "";
@@ -102,10 +96,8 @@ final class TopicRestore extends ClientCommand {
     @Override
     protected void checkUsage() {
         if (isFromBackup() && (id != null || force))
-            throw new ParameterException(
-                    spec.commandLine(), "--id and --force apply only to the trash, not to a backup");
-        if (!isFromBackup() && dryRun)
-            throw new ParameterException(spec.commandLine(), "--dry-run needs --backup, --from or --to-time");
+            throw usage("--id and --force apply only to the trash, not to a backup");
+        if (!isFromBackup() && dryRun) throw usage("--dry-run needs --backup, --from or --to-time");
         try {
             toTimeMs = Optional.ofNullable(toTime).map(text -> RedriveFilter.timeMs(text, Instant.now()));
         } catch (Failure e) {

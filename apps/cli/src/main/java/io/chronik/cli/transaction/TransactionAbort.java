@@ -13,11 +13,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.KafkaFuture;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik transactions abort`.
 @Command(
@@ -35,9 +32,6 @@ import picocli.CommandLine.Spec;
             "  chronik transactions abort --hanging orders:3@1042       as shown by `chronik transactions list`",
         })
 final class TransactionAbort extends ClientCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "TRANSACTIONAL-ID", arity = "0..*", description = "Transactional IDs.")
     private List<String> ids = List.of();
@@ -55,9 +49,7 @@ final class TransactionAbort extends ClientCommand {
     @Override
     protected void checkUsage() {
         if (ids.isEmpty() && starts.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "missing transaction; pass a transactional ID or --hanging " + TransactionStart.SYNTAX);
+            throw usage("missing transaction; pass a transactional ID or --hanging " + TransactionStart.SYNTAX);
         }
     }
 

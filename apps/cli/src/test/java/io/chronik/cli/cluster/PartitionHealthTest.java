@@ -40,8 +40,8 @@ class PartitionHealthTest {
     void underMinIsrIsAProblemButUnderReplicatedIsNot() {
         // Given
         ClusterNodes members = new ClusterNodes("c", 1, List.of(ONE, TWO, THREE));
-        PartitionHealth lagging = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of());
-        PartitionHealth tooFew = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of("t-1"));
+        PartitionHealth lagging = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of(), List.of());
+        PartitionHealth tooFew = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of("t-1"), List.of());
 
         // Then
         assertThat(Health.problems(members, lagging)).isEmpty();
@@ -54,9 +54,9 @@ class PartitionHealthTest {
     void aFencedNodeOrALaggingReplicaFailsOnlyWithStrict() {
         // Given
         Node fenced = new Node(3, "c", 1, null, true);
-        PartitionHealth fine = new PartitionHealth(1, 2, List.of(), List.of(), List.of());
-        PartitionHealth lagging = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of());
-        PartitionHealth tooFew = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of("t-1"));
+        PartitionHealth fine = new PartitionHealth(1, 2, List.of(), List.of(), List.of(), List.of());
+        PartitionHealth lagging = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of(), List.of());
+        PartitionHealth tooFew = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of("t-1"), List.of());
 
         // When
         var well = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), fine, List.of());

@@ -2,6 +2,7 @@ package io.chronik.groups.api;
 
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.net.ClientRequest;
+import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import java.util.Comparator;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -31,12 +31,6 @@ import org.apache.kafka.common.requests.ListGroupsResponse;
 /// Handles ListGroups, DescribeGroups, ConsumerGroupDescribe and DeleteGroups. Results are in the order of the
 /// request.
 public record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
-    /// Without an authorizer everyone may do everything that exists for a group (KIP-430).
-    public static final int ALL_OPERATIONS = 1 << AclOperation.READ.code()
-            | 1 << AclOperation.DESCRIBE.code()
-            | 1 << AclOperation.DELETE.code()
-            | 1 << AclOperation.DESCRIBE_CONFIGS.code()
-            | 1 << AclOperation.ALTER_CONFIGS.code();
 
     /// Looking for groups in a cluster that never had one creates nothing.
     void list(ClientRequest request) {
@@ -58,8 +52,8 @@ public record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
                 () -> groups.describeGroups(call.context(), asked.groups()).thenApply(described -> {
                     if (asked.includeAuthorizedOperations()) {
                         described.stream()
-                                .filter(group -> isFine(group.errorCode()))
-                                .forEach(group -> group.setAuthorizedOperations(ALL_OPERATIONS));
+                                .filter(group -> group.errorCode() == Errors.NONE.code())
+                                .forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.GROUP));
                     }
                     return new DescribeGroupsResponse(new DescribeGroupsResponseData()
                             .setGroups(inOrder(asked.groups(), described, group -> group.groupId())));
@@ -75,8 +69,8 @@ public record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
                         .thenApply(described -> {
                             if (asked.includeAuthorizedOperations()) {
                                 described.stream()
-                                        .filter(group -> isFine(group.errorCode()))
-                                        .forEach(group -> group.setAuthorizedOperations(ALL_OPERATIONS));
+                                        .filter(group -> group.errorCode() == Errors.NONE.code())
+                                        .forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.GROUP));
                             }
                             return new ConsumerGroupDescribeResponse(new ConsumerGroupDescribeResponseData()
                                     .setGroups(inOrder(asked.groupIds(), described, group -> group.groupId())));
@@ -92,10 +86,6 @@ public record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
                 () -> groups.deleteGroups(call.context(), groupIds)
                         .thenApply(results ->
                                 new DeleteGroupsResponse(new DeleteGroupsResponseData().setResults(results))));
-    }
-
-    private static boolean isFine(short errorCode) {
-        return errorCode == Errors.NONE.code();
     }
 
     public static <T> List<T> inOrder(List<String> groupIds, List<T> groups, Function<T, String> groupIdOf) {

@@ -5,9 +5,11 @@ import io.chronik.groups.coordinator.Groups;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.Results;
 import io.chronik.server.trash.TrashChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +49,9 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
                     .thenCompose(_ -> groups.whenOffsetsFollow(metadata.image(), group.groupId()))
                     .thenCompose(_ -> fetchGroup(call, group, body.requireStable()))
                     .exceptionally(failure -> OffsetFetchResponse.groupError(
-                            group, Errors.forException(CoordinatorRequest.causeOf(failure)), call.version())));
+                            group, Errors.forException(ErrorResponses.causeOf(failure)), call.version())));
         }
-        return CompletableFuture.allOf(fetches.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> new OffsetFetchResponse.Builder(
-                                fetches.stream().map(CompletableFuture::join).toList())
-                        .build(call.version()));
+        return Results.ofAll(fetches).thenApply(all -> new OffsetFetchResponse.Builder(all).build(call.version()));
     }
 
     /// A consumer can learn of a restored topic from another node before this one has. Told that there is no

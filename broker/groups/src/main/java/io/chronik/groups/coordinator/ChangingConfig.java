@@ -51,29 +51,30 @@ final class ChangingConfig extends AbstractConfig {
             effective.nodeValue(key).ifPresent(value -> next.put(key, Integer.valueOf(value.strip())));
         }
         // The bounds may have changed with a restart, after the value was taken.
-        next.computeIfPresent(
+        clamp(
+                next,
                 ASSIGNMENT_INTERVAL,
-                (_, ms) -> Math.clamp(
-                        ms,
-                        getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
-                        getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
-        next.computeIfPresent(
+                GroupCoordinatorConfig.CONSUMER_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG,
+                GroupCoordinatorConfig.CONSUMER_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG);
+        clamp(
+                next,
                 STREAMS_INTERVAL,
-                (_, ms) -> Math.clamp(
-                        ms,
-                        getInt(GroupCoordinatorConfig.STREAMS_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
-                        getInt(GroupCoordinatorConfig.STREAMS_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
+                GroupCoordinatorConfig.STREAMS_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG,
+                GroupCoordinatorConfig.STREAMS_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG);
         next.computeIfPresent(
                 CACHED_BUFFER,
                 (_, bytes) -> bytes == GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_DEFAULT
                         ? BatchBuffers.maxCachedBytes(bytes)
                         : bytes);
-        next.computeIfPresent(
+        clamp(
+                next,
                 SHARE_INTERVAL,
-                (_, ms) -> Math.clamp(
-                        ms,
-                        getInt(GroupCoordinatorConfig.SHARE_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
-                        getInt(GroupCoordinatorConfig.SHARE_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
+                GroupCoordinatorConfig.SHARE_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG,
+                GroupCoordinatorConfig.SHARE_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG);
         changed = Map.copyOf(next);
+    }
+
+    private void clamp(Map<String, Integer> values, String key, String minKey, String maxKey) {
+        values.computeIfPresent(key, (_, value) -> Math.clamp(value, getInt(minKey), getInt(maxKey)));
     }
 }

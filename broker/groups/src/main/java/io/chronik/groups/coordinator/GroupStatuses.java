@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.server.coordinator.Results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,13 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /// Builds each [GroupStatus] from ordinary list, describe and offset requests. It keeps no state, so it costs
 /// nothing between calls. Share groups have no committed offsets, and are left out.
-final class GroupStatuses {
-    private final Groups groups;
-
-    GroupStatuses(Groups groups) {
-        this.groups = groups;
-    }
-
+record GroupStatuses(Groups groups) {
     CompletableFuture<List<GroupStatus>> all() {
         return groups.listGroups(InternalContext.of(ApiKeys.LIST_GROUPS), new ListGroupsRequestData())
                 .thenCompose(listed -> {
@@ -44,8 +39,7 @@ final class GroupStatuses {
         for (ListedGroup group : listed) {
             statuses.add(offsets(group.groupId()).thenCombine(members, (offsets, ids) -> status(group, ids, offsets)));
         }
-        return CompletableFuture.allOf(statuses.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> statuses.stream().map(CompletableFuture::join).toList());
+        return Results.ofAll(statuses);
     }
 
     private static GroupStatus status(

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.base.Lane;
 import io.chronik.groups.sharestate.StartOffsets;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.coordinator.Results;
 import io.chronik.server.coordinator.ShareStateAdmin;
 import java.util.ArrayList;
@@ -201,7 +201,7 @@ final class ShareHeartbeats {
                 .exceptionallyCompose(failure -> {
                     LOG.atWarn()
                             .addKeyValue("group", groupId)
-                            .addKeyValue("reason", CoordinatorRequest.causeOf(failure))
+                            .addKeyValue("reason", ErrorResponses.causeOf(failure))
                             .log(
                                     "The state of a share group's new partitions was not stored; retrying at its next heartbeat");
                     return target.write(shard -> shard.uninitializeShareGroupState(groupId, partitions))

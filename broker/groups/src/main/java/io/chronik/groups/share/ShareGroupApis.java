@@ -5,6 +5,8 @@ import io.chronik.groups.api.GroupAdminHandlers;
 import io.chronik.groups.coordinator.ShareGroups;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
+import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
@@ -95,7 +97,7 @@ public final class ShareGroupApis implements ApiHandler {
                 .thenApply(described -> {
                     for (DescribedGroup group : described) {
                         if (asked.includeAuthorizedOperations() && group.errorCode() == Errors.NONE.code())
-                            group.setAuthorizedOperations(GroupAdminHandlers.ALL_OPERATIONS);
+                            group.setAuthorizedOperations(AuthorizedOperations.GROUP);
                     }
                     return new ShareGroupDescribeResponse(new ShareGroupDescribeResponseData()
                             .setGroups(
@@ -164,7 +166,7 @@ public final class ShareGroupApis implements ApiHandler {
         return offsetsTopic
                 .ready()
                 .thenCompose(_ -> request.get())
-                .exceptionallyCompose(failure -> CoordinatorRequest.causeOf(failure) instanceof ApiException known
+                .exceptionallyCompose(failure -> ErrorResponses.causeOf(failure) instanceof ApiException known
                         ? CompletableFuture.completedFuture(rejection.apply(ApiError.fromThrowable(known)))
                         : CompletableFuture.failedFuture(failure));
     }

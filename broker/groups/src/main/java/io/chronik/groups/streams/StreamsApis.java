@@ -7,6 +7,8 @@ import io.chronik.groups.coordinator.StreamsGroups;
 import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
+import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
@@ -124,7 +126,7 @@ public final class StreamsApis implements ApiHandler {
 
     /// The request's generic error response has no message.
     private static CompletableFuture<StreamsGroupHeartbeatResponseData> withMessage(Throwable failure) {
-        return CoordinatorRequest.causeOf(failure) instanceof ApiException rejected
+        return ErrorResponses.causeOf(failure) instanceof ApiException rejected
                 ? CompletableFuture.completedFuture(new StreamsGroupHeartbeatResponseData()
                         .setErrorCode(Errors.forException(rejected).code())
                         .setErrorMessage(rejected.getMessage()))
@@ -151,8 +153,7 @@ public final class StreamsApis implements ApiHandler {
                             if (data.includeAuthorizedOperations()) {
                                 described.stream()
                                         .filter(group -> group.errorCode() == Errors.NONE.code())
-                                        .forEach(group ->
-                                                group.setAuthorizedOperations(GroupAdminHandlers.ALL_OPERATIONS));
+                                        .forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.GROUP));
                             }
                             return new StreamsGroupDescribeResponse(new StreamsGroupDescribeResponseData()
                                     .setGroups(

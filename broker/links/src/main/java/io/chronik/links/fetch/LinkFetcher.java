@@ -1,5 +1,6 @@
 package io.chronik.links.fetch;
 
+import io.chronik.host.lane.Interruptible;
 import io.chronik.links.mirror.MirrorFailure;
 import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.InvalidSourceConfig;
@@ -116,11 +117,7 @@ final class LinkFetcher implements MirrorTask.Listener {
 
     /// Waits briefly for the thread to end. It is never interrupted, because it may be writing to a log.
     void awaitStop() {
-        try {
-            var _ = thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> thread.join(STOP_TIMEOUT));
     }
 
     private void wakeup() {

@@ -1,5 +1,6 @@
 package io.chronik.links.secret;
 
+import io.chronik.host.files.DamagedFiles;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.link.LinksImage;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +49,7 @@ public record KeyFiles(Path directory) {
     boolean write(Uuid id, byte[] key) {
         synchronized (WRITING) {
             try {
-                Files.createDirectories(
-                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                DamagedFiles.createPrivateFolder(directory);
                 CheckpointFile file = file(id);
                 file.write(
                         List.of(VERSION, id.toString(), Base64.getEncoder().encodeToString(key)),

@@ -2,15 +2,14 @@ package io.chronik.links.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Digests;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -35,13 +34,7 @@ public record OperatorKey(String file) {
     }
 
     byte[] derive(Uuid keyId) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(read().getBytes(UTF_8), HMAC));
-            return mac.doFinal(("chronik link " + keyId).getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        return Digests.hmac(new SecretKeySpec(read().getBytes(UTF_8), HMAC), ("chronik link " + keyId).getBytes(UTF_8));
     }
 
     private String read() {

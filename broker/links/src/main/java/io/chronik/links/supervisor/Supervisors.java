@@ -1,5 +1,6 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.host.lane.Interruptible;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.secret.LinkCredentials;
@@ -104,10 +105,6 @@ public final class Supervisors implements AutoCloseable {
             threads = runners.values().stream().map(Runner::thread).toList();
         }
         threads.forEach(Thread::interrupt);
-        try {
-            for (Thread thread : threads) thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        for (Thread thread : threads) Interruptible.await(() -> thread.join(STOP_TIMEOUT));
     }
 }

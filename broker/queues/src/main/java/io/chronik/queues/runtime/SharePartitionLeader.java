@@ -69,10 +69,6 @@ public final class SharePartitionLeader {
         if (stage instanceof Stage.Loading loading) loading.loader.start();
     }
 
-    public String topic() {
-        return leadership.replica().id().topic();
-    }
-
     /// Null until it has closed.
     public @Nullable ApiError closedBecause() {
         if (!leadership.lastsIn(leadership.replica().view())) close(NOT_LEADER);

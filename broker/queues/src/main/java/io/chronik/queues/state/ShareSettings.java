@@ -28,8 +28,7 @@ public record ShareSettings(
         boolean delayEnabled,
         String delayHeader,
         boolean keyOrder,
-        String deadLetterTopic,
-        boolean deadLetterCopyRecord) {
+        String deadLetterTopic) {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final int FIRST_LEVEL_WITH_DEAD_LETTERS = 2;
 
@@ -53,8 +52,7 @@ public record ShareSettings(
                 Boolean.parseBoolean(value.apply("chronik.share.delay.enable")),
                 value.apply("chronik.share.delay.header"),
                 Boolean.parseBoolean(value.apply("chronik.share.key.order.enable")),
-                deadLetters ? value.apply(ShareGroupCheck.DEAD_LETTER_TOPIC) : "",
-                Boolean.parseBoolean(value.apply("errors.deadletterqueue.copy.record.enable")));
+                deadLetters ? value.apply(ShareGroupCheck.DEAD_LETTER_TOPIC) : "");
     }
 
     /// The node's bounds may have changed with a restart, after the group's value was accepted.

@@ -1,6 +1,7 @@
 package io.chronik.queues.state;
 
 import io.chronik.base.Tags;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// What Chronik adds to the share coordinator's messages and records. All are tagged fields, which Kafka's code
 /// skips.
@@ -38,8 +38,7 @@ final class StateTags {
                 .putInt(stamp.coordinatorEpoch())
                 .putLong(stamp.sequence())
                 .array();
-        message.unknownTaggedFields().add(new RawTaggedField(STAMP, bytes));
-        return message;
+        return TaggedFields.add(message, STAMP, bytes);
     }
 
     /// Empty for a request of a client.
@@ -52,8 +51,7 @@ final class StateTags {
 
     static <M extends Message> M withReplacedEpoch(M message, int stateEpoch) {
         byte[] bytes = ByteBuffer.allocate(Integer.BYTES).putInt(stateEpoch).array();
-        message.unknownTaggedFields().add(new RawTaggedField(REPLACED_EPOCH, bytes));
-        return message;
+        return TaggedFields.add(message, REPLACED_EPOCH, bytes);
     }
 
     /// Empty for a request of a client.
@@ -64,8 +62,7 @@ final class StateTags {
     }
 
     static <M extends Message> M withExtension(M message, StateExtension extension) {
-        if (!extension.isNone()) message.unknownTaggedFields().add(new RawTaggedField(EXTENSION, extension.encode()));
-        return message;
+        return extension.isNone() ? message : TaggedFields.add(message, EXTENSION, extension.encode());
     }
 
     /// @throws InvalidRequestException if the extension is malformed, or of a later version
@@ -79,25 +76,18 @@ final class StateTags {
     }
 
     static <M extends Message> M withPeekEnd(M request, long endOffset) {
-        request.unknownTaggedFields()
-                .add(new RawTaggedField(
-                        PEEK, ByteBuffer.allocate(Long.BYTES).putLong(endOffset).array()));
-        return request;
+        return TaggedFields.addLong(request, PEEK, endOffset);
     }
 
     static Optional<Long> peekEndOf(Message request) {
-        return field(request, PEEK)
-                .filter(bytes -> bytes.length == Long.BYTES)
-                .map(bytes -> ByteBuffer.wrap(bytes).getLong());
+        return TaggedFields.findLong(request, PEEK);
     }
 
     static void addState(Message summary, ReadShareGroupStateResponseData.PartitionResult state) {
-        summary.unknownTaggedFields()
-                .add(new RawTaggedField(
-                        PEEK,
-                        MessageUtil.toByteBufferAccessor(state, (short) 0)
-                                .buffer()
-                                .array()));
+        TaggedFields.add(
+                summary,
+                PEEK,
+                MessageUtil.toByteBufferAccessor(state, (short) 0).buffer().array());
     }
 
     static Optional<ReadShareGroupStateResponseData.PartitionResult> stateOf(Message summary) {
@@ -107,9 +97,6 @@ final class StateTags {
     }
 
     private static Optional<byte[]> field(Message message, int tag) {
-        for (RawTaggedField field : message.unknownTaggedFields()) {
-            if (field.tag() == tag) return Optional.of(field.data());
-        }
-        return Optional.empty();
+        return TaggedFields.find(message, tag).map(ByteBuffer::array);
     }
 }

@@ -2,16 +2,13 @@ package io.chronik.security.authorization;
 
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
-import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
 import io.chronik.security.acl.AclAuthorizer;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.security.audit.AuditLog;
+import io.chronik.server.coordinator.CoordinatorRequest;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.network.ClientInformation;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -79,15 +76,6 @@ record RequestPermissions(
     }
 
     private AuthorizableRequestContext context() {
-        ClientConnection connection = request.connection();
-        return new RequestContext(
-                request.header(),
-                Long.toString(connection.id()),
-                connection.peer(),
-                principal(),
-                ListenerName.normalised(connection.listener()),
-                connection.protocol(),
-                new ClientInformation(connection.softwareName(), connection.softwareVersion()),
-                false);
+        return CoordinatorRequest.contextOf(request, principal());
     }
 }

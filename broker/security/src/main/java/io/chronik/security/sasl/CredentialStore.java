@@ -26,27 +26,4 @@ public interface CredentialStore {
             return "a token of " + owner;
         }
     }
-
-    /// A store without users or tokens.
-    CredentialStore NONE = new CredentialStore() {
-        @Override
-        public Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Token> token(String id) {
-            return Optional.empty();
-        }
-
-        @Override
-        public int usualIterations(ScramMechanism mechanism) {
-            return mechanism.minIterations();
-        }
-
-        @Override
-        public byte[] secret() {
-            return new byte[] {0};
-        }
-    };
 }

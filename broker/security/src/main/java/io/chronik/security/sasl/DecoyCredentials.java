@@ -1,25 +1,18 @@
 package io.chronik.security.sasl;
 
+import io.chronik.base.Digests;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /// Makes up SCRAM credentials for users that do not exist, to prevent user enumeration. They look like real ones,
 /// are the same on every attempt and on every node, and match no password.
-final class DecoyCredentials {
+record DecoyCredentials(CredentialStore credentials) {
     /// Kafka's tools generate salts of 130 bits and write them in base 36.
     private static final int SALT_BITS = 130;
-
-    private final CredentialStore credentials;
-
-    DecoyCredentials(CredentialStore credentials) {
-        this.credentials = credentials;
-    }
 
     ScramCredential of(ScramMechanism mechanism, String user) {
         int keyBytes = mechanism == ScramMechanism.SCRAM_SHA_256 ? 32 : 64;
@@ -33,13 +26,8 @@ final class DecoyCredentials {
     }
 
     private byte[] bytes(String use, ScramMechanism mechanism, String user) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA512");
-            mac.init(new SecretKeySpec(credentials.secret(), "HmacSHA512"));
-            mac.update((use + '\0' + mechanism + '\0').getBytes(StandardCharsets.UTF_8));
-            return mac.doFinal(user.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA512", e);
-        }
+        String text = use + '\0' + mechanism + '\0' + user;
+        return Digests.hmac(
+                new SecretKeySpec(credentials.secret(), "HmacSHA512"), text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -119,10 +119,6 @@ public final class NodeTiers implements TierPart {
         return new StorageParts(url, meter, copier, reads, access, backfill, () -> backup.flatMap(NodeBackup::status));
     }
 
-    public RemoteReads reads() {
-        return reads;
-    }
-
     public Copier copier() {
         return copier;
     }

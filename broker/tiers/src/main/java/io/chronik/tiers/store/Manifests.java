@@ -4,6 +4,7 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.server.coordinator.Results;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import java.util.ArrayList;
@@ -134,8 +135,7 @@ public final class Manifests {
             Manifest.Page page = known.get(address);
             reads.add(page == null ? get(address, ManifestCodec::decodePage) : CompletableFuture.completedFuture(page));
         }
-        return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> reads.stream().map(CompletableFuture::resultNow).toList());
+        return Results.ofAll(reads);
     }
 
     private <T> CompletableFuture<T> get(ObjectAddress address, BiFunction<byte[], ObjectAddress, T> decoder) {

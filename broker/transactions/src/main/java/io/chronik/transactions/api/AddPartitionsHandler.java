@@ -4,9 +4,11 @@ import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.Results;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;
@@ -46,9 +48,7 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
             List<CompletableFuture<AddPartitionsToTxnResult>> results = new ArrayList<>();
             for (AddPartitionsToTxnTransaction one : all.data().transactions())
                 results.add(result(one, call.version()));
-            return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-                    .thenApply(_ -> response(
-                            results.stream().map(CompletableFuture::join).toList(), ofNode));
+            return Results.ofAll(results).thenApply(done -> response(done, ofNode));
         });
     }
 
@@ -63,7 +63,7 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
         Set<TopicPartition> partitions = new HashSet<>(AddPartitionsToTxnRequest.getPartitions(asked.topics()));
         return errors(asked, partitions, version)
                 .exceptionally(failure -> {
-                    Errors error = Errors.forException(CoordinatorRequest.causeOf(failure));
+                    Errors error = Errors.forException(ErrorResponses.causeOf(failure));
                     boolean knowsFenced = version >= FIRST_VERSION_WITH_FENCED;
                     return ofAll(
                             partitions,

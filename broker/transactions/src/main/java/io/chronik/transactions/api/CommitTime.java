@@ -1,11 +1,10 @@
 package io.chronik.transactions.api;
 
 import io.chronik.base.Tags;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.Transaction;
-import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// The timestamp that all commit markers of one transaction share, as a tagged field of WriteTxnMarkers. Before
 /// transaction version 2, nothing else tells a restore to a time which markers belong together
@@ -20,18 +19,11 @@ final class CommitTime {
     }
 
     static long of(WriteTxnMarkersRequestData request) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == Tags.COMMIT_TIME && field.size() == Long.BYTES)
-                return ByteBuffer.wrap(field.data()).getLong();
-        }
-        return NONE;
+        return TaggedFields.findLong(request, Tags.COMMIT_TIME).orElse(NONE);
     }
 
     /// Call it after [MarkerStamp#putOn], because tags must ascend.
     static void putOn(WriteTxnMarkersRequestData request, MarkerWriter.End end) {
-        request.unknownTaggedFields()
-                .add(new RawTaggedField(
-                        Tags.COMMIT_TIME,
-                        ByteBuffer.allocate(Long.BYTES).putLong(of(end)).array()));
+        TaggedFields.addLong(request, Tags.COMMIT_TIME, of(end));
     }
 }

@@ -2,9 +2,9 @@ package io.chronik.transactions.api;
 
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.TransactionParticipant;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
 
     /// The sender expects the errors of a partition leader, not those of a coordinator.
     private static Errors asPartitionError(Throwable failure) {
-        Errors error = Errors.forException(CoordinatorRequest.causeOf(failure));
+        Errors error = Errors.forException(ErrorResponses.causeOf(failure));
         return switch (error) {
             case COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR ->
                 Errors.NOT_LEADER_OR_FOLLOWER;

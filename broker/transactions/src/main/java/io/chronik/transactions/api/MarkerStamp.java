@@ -1,6 +1,7 @@
 package io.chronik.transactions.api;
 
 import io.chronik.base.Tags;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -29,10 +30,7 @@ record MarkerStamp(long sender, long givenUp, Map<TopicPartition, Integer> leade
 
     /// An administrator's request has none.
     static Optional<MarkerStamp> of(WriteTxnMarkersRequestData request) {
-        for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() == Tags.MARKER_STAMP) return parse(ByteBuffer.wrap(tag.data()), partitionsOf(request));
-        }
-        return Optional.empty();
+        return TaggedFields.find(request, Tags.MARKER_STAMP).flatMap(field -> parse(field, partitionsOf(request)));
     }
 
     private static Optional<MarkerStamp> parse(ByteBuffer field, List<TopicPartition> partitions) {

@@ -1,8 +1,10 @@
 package io.chronik.transactions.api;
 
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.Results;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.TransactionFilter;
 import io.chronik.transactions.coordinator.Transactions;
@@ -30,10 +32,9 @@ record TransactionAdminHandlers(CoordinatorTopic topic, Transactions transaction
         DescribeTransactionsRequestData asked = ((DescribeTransactionsRequest) request.body()).data();
         List<CompletableFuture<TransactionState>> states =
                 asked.transactionalIds().stream().map(this::describe).toList();
-        call.replyWith(() -> CompletableFuture.allOf(states.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> new DescribeTransactionsResponse(new DescribeTransactionsResponseData()
-                        .setTransactionStates(
-                                states.stream().map(CompletableFuture::join).toList()))));
+        call.replyWith(() -> Results.ofAll(states)
+                .thenApply(all -> new DescribeTransactionsResponse(
+                        new DescribeTransactionsResponseData().setTransactionStates(all))));
     }
 
     private CompletableFuture<TransactionState> describe(String id) {
@@ -42,7 +43,7 @@ record TransactionAdminHandlers(CoordinatorTopic topic, Transactions transaction
                 .describe(id)
                 .thenApply(known -> known.map(found -> state(id, found))
                         .orElseGet(() -> failed(id, Errors.TRANSACTIONAL_ID_NOT_FOUND)))
-                .exceptionally(failure -> failed(id, Errors.forException(CoordinatorRequest.causeOf(failure))));
+                .exceptionally(failure -> failed(id, Errors.forException(ErrorResponses.causeOf(failure))));
     }
 
     private static TransactionState failed(String id, Errors error) {

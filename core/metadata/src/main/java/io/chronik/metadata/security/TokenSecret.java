@@ -1,10 +1,9 @@
 package io.chronik.metadata.security;
 
+import io.chronik.base.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// The setting `delegation.token.secret.key`, from which the passwords of delegation tokens are derived. It must be
@@ -29,13 +28,7 @@ public final class TokenSecret {
 
     /// The token's HMAC. Its Base64 form is the password for SCRAM authentication.
     public byte[] passwordOf(String tokenId) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(tokenId.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
-        }
+        return Digests.hmac(key, tokenId.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
@@ -30,15 +29,7 @@ public record ClusterNodes(String clusterId, @Nullable Integer controller, List<
 
     /// Whether the cluster is too old to report fenced nodes.
     private static boolean isUnsupported(DescribeClusterResult response) {
-        try {
-            var _ = response.clusterId().get();
-            return false;
-        } catch (ExecutionException e) {
-            return e.getCause() instanceof UnsupportedVersionException;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
-        }
+        return AdminResults.errorOf(response.clusterId()).orElse(null) instanceof UnsupportedVersionException;
     }
 
     /// The node to query for cluster-wide state. Prefers the controller, which is never a node that has only just

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -42,15 +41,9 @@ public final class DrainSetting {
     }
 
     private static boolean isOn(KafkaFuture<Config> response) {
-        try {
-            ConfigEntry entry = response.get().get(SETTING);
-            return entry != null && "true".equals(entry.value());
-        } catch (ExecutionException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        ConfigEntry entry =
+                AdminResults.find(response).map(config -> config.get(SETTING)).orElse(null);
+        return entry != null && "true".equals(entry.value());
     }
 
     public static void cancel(Admin admin, Node target) {

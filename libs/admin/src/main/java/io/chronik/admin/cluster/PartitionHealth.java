@@ -35,16 +35,6 @@ public record PartitionHealth(
 
     private static final int REASSIGNMENTS_TIMEOUT_MS = 1_000;
 
-    /// Without topics that have a single replica.
-    public PartitionHealth(
-            int topics,
-            int partitions,
-            List<String> leaderless,
-            List<String> underReplicated,
-            List<String> underMinInSync) {
-        this(topics, partitions, leaderless, underReplicated, underMinInSync, List.of());
-    }
-
     public static PartitionHealth of(Admin admin) {
         Collection<TopicDescription> topics = Topics.all(admin);
         Map<String, Integer> minInSync = MinIsr.of(

@@ -1,12 +1,10 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -25,17 +23,9 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
 
     /// Empty if the cluster does not support DescribeQuorum.
     public static Optional<Quorum> of(Admin admin) {
-        try {
-            return Optional.of(of(admin.describeMetadataQuorum().quorumInfo().get()));
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof UnsupportedVersionException) {
-                return Optional.empty();
-            }
-            throw new Failure(AdminResults.reason(e.getCause() == null ? e : e.getCause()), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
-        }
+        var response = admin.describeMetadataQuorum().quorumInfo();
+        if (AdminResults.errorOf(response).orElse(null) instanceof UnsupportedVersionException) return Optional.empty();
+        return Optional.of(of(AdminResults.await(response)));
     }
 
     public static Quorum of(QuorumInfo info) {

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -134,13 +133,6 @@ public record TopicDetails(
 
     /// Null if the lookup fails. Describing a topic must not fail because one partition is changing leaders.
     private static @Nullable Long offset(KafkaFuture<ListOffsetsResult.ListOffsetsResultInfo> response) {
-        try {
-            return response.get().offset();
-        } catch (ExecutionException e) {
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
+        return AdminResults.find(response).map(found -> found.offset()).orElse(null);
     }
 }

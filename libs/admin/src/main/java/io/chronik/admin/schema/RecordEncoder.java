@@ -42,10 +42,6 @@ public final class RecordEncoder {
                                 + version.definition().type());
     }
 
-    public SchemaVersion version() {
-        return version;
-    }
-
     /// The key or value, with the wire format's prefix.
     public byte[] encode(String json) {
         return WireFormat.withPrefix(

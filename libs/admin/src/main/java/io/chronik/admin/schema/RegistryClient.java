@@ -261,10 +261,6 @@ public final class RegistryClient {
         }
     }
 
-    public String prettyText(SchemaDefinition definition) {
-        return prettyText("", definition);
-    }
-
     /// The text for people to read and compare, or the stored text if the schema or a reference cannot be read.
     public String prettyText(String subject, SchemaDefinition definition) {
         try {

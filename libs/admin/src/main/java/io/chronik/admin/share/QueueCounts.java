@@ -13,7 +13,6 @@ package io.chronik.admin.share;
 ///     leader loaded the partition.
 public record QueueCounts(
         long waiting, long inFlight, long backingOff, long delayed, long blockedByKey, long deadLettering, long dead) {
-    public static final QueueCounts NONE = new QueueCounts(0, 0, 0, 0, 0, 0, 0);
 
     public long unfinished() {
         return waiting + inFlight + backingOff + delayed + blockedByKey + deadLettering;

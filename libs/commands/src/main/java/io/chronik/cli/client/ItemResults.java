@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.protocol.Errors;
@@ -54,26 +53,16 @@ public final class ItemResults {
 
     /// Waits for the result for `name`, records it, and returns whether it succeeded.
     public boolean await(String name, Future<?> response, String statusWhenOk) {
-        try {
-            response.get();
-            ok(name, statusWhenOk);
-            return true;
-        } catch (ExecutionException e) {
-            failed(name, e.getCause() == null ? e : e.getCause());
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
-        }
+        boolean success = succeeds(name, response);
+        if (success) ok(name, statusWhenOk);
+        return success;
     }
 
     /// Like [#await], but records only a failure.
     public boolean succeeds(String name, Future<?> response) {
-        boolean success = await(name, response, "");
-        if (success) {
-            items.removeLast();
-        }
-        return success;
+        Optional<Throwable> error = AdminResults.errorOf(response);
+        error.ifPresent(cause -> failed(name, cause));
+        return error.isEmpty();
     }
 
     /// Gives `status` to the items that failed with `error`, and counts them as successful.

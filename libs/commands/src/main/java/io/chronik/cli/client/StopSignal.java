@@ -1,5 +1,6 @@
 package io.chronik.cli.client;
 
+import io.chronik.host.lane.Interruptible;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -24,11 +25,7 @@ public final class StopSignal implements AutoCloseable {
     private void stop(Runnable onSignal) {
         isReceived = true;
         onSignal.run();
-        try {
-            var _ = closed.await(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> closed.await(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS));
     }
 
     @Override

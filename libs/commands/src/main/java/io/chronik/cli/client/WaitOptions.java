@@ -1,5 +1,6 @@
 package io.chronik.cli.client;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Output;
 import java.util.concurrent.TimeUnit;
@@ -56,16 +57,7 @@ public final class WaitOptions {
             if (maxSeconds > 0 && nowNs - startNs > TimeUnit.SECONDS.toNanos(maxSeconds)) {
                 throw new Failure("timeout: " + what + " did not finish within " + maxSeconds + " s: " + progress);
             }
-            pause();
-        }
-    }
-
-    private static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
+            AdminResults.pause(POLL_MS);
         }
     }
 }

@@ -24,13 +24,17 @@ public final class Causes {
 
     /// Whether a new JVM may not meet this linkage error. Libraries that unpack native code fail so on a full disk.
     public static boolean mayPass(Throwable failure) {
-        Throwable root = chain(failure).toList().getLast();
+        Throwable root = root(failure);
         return root instanceof IOException || root instanceof ExceptionInInitializerError;
     }
 
     /// One line with the root cause.
     public static String describe(Throwable failure) {
-        return oneLine(chain(failure).toList().getLast().toString());
+        return oneLine(root(failure).toString());
+    }
+
+    public static Throwable root(Throwable failure) {
+        return chain(failure).toList().getLast();
     }
 
     static String oneLine(String text) {

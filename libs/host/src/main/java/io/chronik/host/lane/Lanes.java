@@ -144,11 +144,7 @@ public final class Lanes implements AutoCloseable {
         background.shutdown();
         diskReaders.shutdown();
         workers.shutdown();
-        try {
-            workers.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> workers.awaitTermination(10, TimeUnit.SECONDS));
     }
 
     private static ThreadFactory named(String prefix) {

@@ -1,5 +1,6 @@
 package io.chronik.host.startup;
 
+import io.chronik.host.isolation.Causes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -106,7 +107,7 @@ public final class CodecLibraries {
                     throw new IOException("the round trip changed the data");
             }
         } catch (IOException | RuntimeException | LinkageError failure) {
-            throw new StartFailure("the codec " + type.name + " does not work here: " + rootOf(failure), failure);
+            throw new StartFailure("the codec " + type.name + " does not work here: " + Causes.root(failure), failure);
         }
     }
 
@@ -128,12 +129,6 @@ public final class CodecLibraries {
         } catch (IOException | InvalidPathException leftBehind) {
             // The library deletes them at an orderly end.
         }
-    }
-
-    private static Throwable rootOf(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) root = root.getCause();
-        return root;
     }
 
     /// A library that is loaded needs its file no more.

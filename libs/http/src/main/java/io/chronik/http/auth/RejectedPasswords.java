@@ -2,10 +2,8 @@ package io.chronik.http.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Digests;
 import io.chronik.http.auth.HttpCredentials.Login;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.UUID;
 
@@ -26,10 +24,6 @@ final class RejectedPasswords {
     }
 
     private static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digests.sha256Hex(text.getBytes(UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.net.tls;
 
+import io.chronik.host.isolation.Causes;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
@@ -73,8 +74,6 @@ public final class HandshakeFailure {
     }
 
     private static String root(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) root = root.getCause();
-        return String.valueOf(root.getMessage()).replaceAll("\\p{Cntrl}", " ");
+        return String.valueOf(Causes.root(failure).getMessage()).replaceAll("\\p{Cntrl}", " ");
     }
 }

@@ -19,7 +19,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -60,12 +59,6 @@ public final class EventLoops implements AutoCloseable {
     /// Runs each task on one of the threads, spread evenly.
     public Executor executor() {
         return group;
-    }
-
-    /// Runs `event` on one of the threads after `delayMs` monotonic milliseconds.
-    public Lane.Timer after(long delayMs, Runnable event) {
-        Future<?> scheduled = group.schedule(event, delayMs, TimeUnit.MILLISECONDS);
-        return () -> scheduled.cancel(false);
     }
 
     /// Picks one of the threads for outbound connections. `resolver` runs the host name lookups, which may block.

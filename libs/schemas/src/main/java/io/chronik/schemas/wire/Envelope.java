@@ -47,10 +47,4 @@ public final class Envelope {
         Body body = body(schema.type());
         schema.codec(body.messagePath()).validate(body.payload());
     }
-
-    /// Decodes the payload with `schema`, the schema of [#id()].
-    public String toJson(ParsedSchema schema) throws InvalidPayloadException {
-        Body body = body(schema.type());
-        return schema.codec(body.messagePath()).toJson(body.payload());
-    }
 }

@@ -46,6 +46,7 @@ public final class AuthorizedOperations {
             Set.of(AclOperation.CREATE_TOKENS, AclOperation.DESCRIBE_TOKENS));
 
     public static final int TOPIC = all(ResourceType.TOPIC);
+    public static final int GROUP = all(ResourceType.GROUP);
     public static final int CLUSTER = all(ResourceType.CLUSTER);
 
     private AuthorizedOperations() {}

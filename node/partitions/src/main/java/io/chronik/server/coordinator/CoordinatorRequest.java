@@ -2,8 +2,8 @@ package io.chronik.server.coordinator;
 
 import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.network.ClientInformation;
@@ -11,6 +11,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,12 +33,16 @@ public record CoordinatorRequest(ClientRequest request, short firstWithFenced) {
     }
 
     public AuthorizableRequestContext context() {
+        return contextOf(request, request.connection().principal());
+    }
+
+    public static AuthorizableRequestContext contextOf(ClientRequest request, KafkaPrincipal principal) {
         ClientConnection connection = request.connection();
         return new RequestContext(
                 request.header(),
                 Long.toString(connection.id()),
                 connection.peer(),
-                connection.principal(),
+                principal,
                 ListenerName.normalised(connection.listener()),
                 connection.protocol(),
                 new ClientInformation(connection.softwareName(), connection.softwareVersion()),
@@ -69,7 +74,7 @@ public record CoordinatorRequest(ClientRequest request, short firstWithFenced) {
     }
 
     private void reply(Throwable failure) {
-        Throwable cause = known(causeOf(failure));
+        Throwable cause = known(ErrorResponses.causeOf(failure));
         if (Errors.forException(cause) == Errors.UNKNOWN_SERVER_ERROR) {
             LOG.atError()
                     .addKeyValue("api", request.header().apiKey())
@@ -84,11 +89,5 @@ public record CoordinatorRequest(ClientRequest request, short firstWithFenced) {
         return cause instanceof ProducerFencedException && version() < firstWithFenced
                 ? Errors.INVALID_PRODUCER_EPOCH.exception()
                 : cause;
-    }
-
-    public static Throwable causeOf(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
-        return cause;
     }
 }

@@ -4,6 +4,7 @@ import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.api.AdvertisedAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresse
                                 : refused(
                                         keys,
                                         Errors.COORDINATOR_NOT_AVAILABLE,
-                                        CoordinatorRequest.causeOf(failure).getMessage())))
+                                        ErrorResponses.causeOf(failure).getMessage())))
                 .orElseGet(() -> CompletableFuture.completedFuture(notServed(keys, version)));
         return coordinators.thenApply(found -> new FindCoordinatorResponse(
                 batched ? new FindCoordinatorResponseData().setCoordinators(found) : single(found.getFirst())));

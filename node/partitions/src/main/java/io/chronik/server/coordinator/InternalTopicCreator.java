@@ -1,6 +1,7 @@
 package io.chronik.server.coordinator;
 
 import io.chronik.metadata.InternalTopics.InternalTopic;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import java.util.concurrent.CompletableFuture;
@@ -31,8 +32,7 @@ public record InternalTopicCreator(MetadataService metadata, InternalTopic topic
 
     private CompletableFuture<Void> create() {
         return metadata.submit(ControllerRequests.CREATE_TOPICS, creation()).handle((response, failure) -> {
-            Errors error =
-                    failure == null ? resultOf(response) : Errors.forException(CoordinatorRequest.causeOf(failure));
+            Errors error = failure == null ? resultOf(response) : Errors.forException(ErrorResponses.causeOf(failure));
             if (error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS) return null;
             LOG.atWarn()
                     .addKeyValue("topic", topic.name())

@@ -88,10 +88,6 @@ final class ReplicaSession {
         this.refreshedMs = lane.nowMs();
     }
 
-    int id() {
-        return id;
-    }
-
     long nodeEpoch() {
         return nodeEpoch;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.controller.InMemoryMetadata;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class RequiredMetadataVersionTest {
         Throwable refusal = level.raise().exceptionNow();
 
         // Then
-        assertThat(CoordinatorRequest.causeOf(refusal))
+        assertThat(ErrorResponses.causeOf(refusal))
                 .isInstanceOf(CoordinatorNotAvailableException.class)
                 .hasMessageContaining("Node 1 supports only version 1");
         assertThat(level.isInForce()).isFalse();

@@ -10,6 +10,7 @@ import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.metadata.source.ImageListener;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.replication.WallClock;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -376,9 +376,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private static <R> void forward(CompletableFuture<R> from, CompletableFuture<R> to) {
         var _ = from.whenComplete((value, failure) -> {
             if (failure == null) to.complete(value);
-            else
-                to.completeExceptionally(
-                        failure instanceof CompletionException e && e.getCause() != null ? e.getCause() : failure);
+            else to.completeExceptionally(ErrorResponses.causeOf(failure));
         });
     }
 

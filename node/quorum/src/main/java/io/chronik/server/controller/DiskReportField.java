@@ -3,6 +3,7 @@ package io.chronik.server.controller;
 import io.chronik.base.Tags;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -42,15 +43,11 @@ public final class DiskReportField {
 
     /// Empty also if the field is malformed, which must not cost the node its heartbeat.
     static Optional<DiskReport> read(BrokerHeartbeatRequestData heartbeat) {
-        for (RawTaggedField field : heartbeat.unknownTaggedFields()) {
-            if (field.tag() != Tags.DISK_REPORT) continue;
-            try {
-                return Optional.of(read(ByteBuffer.wrap(field.data())));
-            } catch (BufferUnderflowException malformed) {
-                return Optional.empty();
-            }
+        try {
+            return TaggedFields.find(heartbeat, Tags.DISK_REPORT).map(DiskReportField::read);
+        } catch (BufferUnderflowException malformed) {
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     private static DiskReport read(ByteBuffer in) {

@@ -2,12 +2,12 @@ package io.chronik.server.controller;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.source.ImageListener;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.server.quorum.AppliedImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -124,8 +124,6 @@ public final class ForwardingMetadata implements MetadataService {
     }
 
     private static boolean notLeading(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof NotControllerException;
+        return ErrorResponses.causeOf(failure) instanceof NotControllerException;
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.server.controller;
 
 import io.chronik.base.Tags;
 import io.chronik.metadata.controller.topics.TopicIds;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -28,11 +29,8 @@ final class IdempotencyKey {
     }
 
     static TopicIds topicIds(ApiMessage request) {
-        for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() != Tags.IDEMPOTENCY_KEY) continue;
-            ByteBuffer field = ByteBuffer.wrap(tag.data());
-            return new IdempotentTopicIds(new Uuid(field.getLong(), field.getLong()));
-        }
-        return _ -> Uuid.randomUuid(); // Nodes of earlier releases send no key.
+        return TaggedFields.find(request, Tags.IDEMPOTENCY_KEY)
+                .<TopicIds>map(field -> new IdempotentTopicIds(new Uuid(field.getLong(), field.getLong())))
+                .orElse(_ -> Uuid.randomUuid()); // Nodes of earlier releases send no key.
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.server.controller;
 
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,10 +45,7 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
 
     /// Anonymous if the request has no such field.
     public static Requester of(ApiMessage request) {
-        for (RawTaggedField tag : request.unknownTaggedFields()) {
-            if (tag.tag() == Tags.REQUESTER) return read(ByteBuffer.wrap(tag.data()));
-        }
-        return NOBODY;
+        return TaggedFields.find(request, Tags.REQUESTER).map(Requester::read).orElse(NOBODY);
     }
 
     private static Requester read(ByteBuffer field) {

@@ -2,28 +2,18 @@ package io.chronik.server.election;
 
 import io.chronik.base.Tags;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
-import java.nio.ByteBuffer;
+import io.chronik.net.peer.TaggedFields;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /// Carries [NodeRegistration#cleanEpoch()] in a tagged field, which a controller of an older release ignores.
 public final class CleanEpochField {
     private CleanEpochField() {}
 
     public static BrokerRegistrationRequestData registration(long cleanEpoch) {
-        BrokerRegistrationRequestData request = new BrokerRegistrationRequestData();
-        request.unknownTaggedFields()
-                .add(new RawTaggedField(
-                        Tags.CLEAN_EPOCH,
-                        ByteBuffer.allocate(Long.BYTES).putLong(cleanEpoch).array()));
-        return request;
+        return TaggedFields.addLong(new BrokerRegistrationRequestData(), Tags.CLEAN_EPOCH, cleanEpoch);
     }
 
     public static long read(BrokerRegistrationRequestData request) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == Tags.CLEAN_EPOCH && field.size() == Long.BYTES)
-                return ByteBuffer.wrap(field.data()).getLong();
-        }
-        return NodeRegistration.UNKNOWN;
+        return TaggedFields.findLong(request, Tags.CLEAN_EPOCH).orElse(NodeRegistration.UNKNOWN);
     }
 }

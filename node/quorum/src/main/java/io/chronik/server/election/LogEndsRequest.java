@@ -6,6 +6,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.partitions.LogComparison;
 import io.chronik.metadata.controller.partitions.LogEnd;
 import io.chronik.metadata.controller.partitions.LogEnds;
+import io.chronik.net.peer.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +15,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 
 /// A [LogEnds.Report] as a tagged field of an otherwise empty AssignReplicasToDirs. For each replica:
@@ -40,19 +40,14 @@ public final class LogEndsRequest {
                         .putLong(log.waitedMs()));
         var request =
                 new AssignReplicasToDirsRequestData().setBrokerId(report.node()).setBrokerEpoch(report.nodeEpoch());
-        request.unknownTaggedFields().add(new RawTaggedField(Tags.LOG_ENDS, out.array()));
-        return new AssignReplicasToDirsRequest.Builder(request);
+        return new AssignReplicasToDirsRequest.Builder(TaggedFields.add(request, Tags.LOG_ENDS, out.array()));
     }
 
     /// Empty for a request that reports lost replicas.
     public static Optional<LogEnds.Report> read(AssignReplicasToDirsRequestData request) {
-        return request.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == Tags.LOG_ENDS)
-                .findFirst()
-                .map(field -> new LogEnds.Report(
-                        request.brokerId(),
-                        request.brokerEpoch(),
-                        logs(request.brokerId(), ByteBuffer.wrap(field.data()))));
+        return TaggedFields.find(request, Tags.LOG_ENDS)
+                .map(field ->
+                        new LogEnds.Report(request.brokerId(), request.brokerEpoch(), logs(request.brokerId(), field)));
     }
 
     private static Map<PartitionKey, LogEnd> logs(int node, ByteBuffer in) {

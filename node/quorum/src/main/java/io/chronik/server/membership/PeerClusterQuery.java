@@ -4,11 +4,11 @@ import io.chronik.base.Tags;
 import io.chronik.host.config.HostPort;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
@@ -24,8 +24,7 @@ public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.
     }
 
     public CompletionStage<DescribeClusterResponseData> describe(HostPort address) {
-        DescribeClusterRequestData request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(Tags.PEER_CLUSTER_QUERY, new byte[0]));
+        var request = TaggedFields.add(new DescribeClusterRequestData(), Tags.PEER_CLUSTER_QUERY, new byte[0]);
         return network.to(address, Purpose.PROBE)
                 .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
                 .thenApply(answer -> {

@@ -6,6 +6,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.Causes;
 import io.chronik.host.startup.CodecLibraries;
 import io.chronik.host.startup.StartFailure;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.net.transport.ReservedPort;
 import io.chronik.server.quorum.directory.NodeProperties;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /// The checks that run before anything is opened, so that a start that cannot succeed changes nothing.
@@ -93,8 +93,7 @@ public final class StartChecks {
 
     /// The failure as one line for the operator.
     public static RuntimeException explained(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = ErrorResponses.causeOf(failure);
         if (cause instanceof StartFailure known) return known;
         if (cause instanceof Error)
             return new StartFailure(

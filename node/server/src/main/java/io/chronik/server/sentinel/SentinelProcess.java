@@ -1,5 +1,6 @@
 package io.chronik.server.sentinel;
 
+import io.chronik.host.lane.Interruptible;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -226,11 +227,6 @@ public final class SentinelProcess implements AutoCloseable {
             if (process != null) process.destroyForcibly();
             running = thread;
         }
-        if (running == null) return;
-        try {
-            running.join(END_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        if (running != null) Interruptible.await(() -> running.join(END_MS));
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
 import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.server.controller.ControllerService;
@@ -163,10 +164,6 @@ public final class MetadataQuorum implements AutoCloseable {
         raft.close();
         decider.shutdown();
         publisher.shutdown();
-        try {
-            publisher.awaitTermination(PUBLISHER_TIMEOUT_S, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> publisher.awaitTermination(PUBLISHER_TIMEOUT_S, TimeUnit.SECONDS));
     }
 }

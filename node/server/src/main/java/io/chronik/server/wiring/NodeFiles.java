@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.lane.Interruptible;
 import io.chronik.server.quorum.address.NodeAddress;
 import java.io.IOException;
 import java.util.Comparator;
@@ -89,10 +90,6 @@ final class NodeFiles implements AutoCloseable {
     @Override
     public void close() {
         checks.shutdown();
-        try {
-            var _ = checks.awaitTermination(2, TimeUnit.SECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> checks.awaitTermination(2, TimeUnit.SECONDS));
     }
 }

@@ -11,6 +11,7 @@ import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.sync.DiskSyncer;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.net.transport.EventLoops;
 import io.chronik.server.clock.ClusterClock;
 import io.chronik.server.feature.NodeContext;
@@ -125,8 +126,8 @@ public record NodeResources(
     private static ApiHandler discoveryHandler(
             NodeConfig config, MetadataDirectory directory, CompletableFuture<HostPort> ownAddress) {
         return request -> {
-            boolean knowsRecoveries = request.body().data().unknownTaggedFields().stream()
-                    .anyMatch(field -> field.tag() == Tags.PEER_CLUSTER_QUERY);
+            boolean knowsRecoveries = TaggedFields.find(request.body().data(), Tags.PEER_CLUSTER_QUERY)
+                    .isPresent();
             Optional<String> clusterId = directory.quorum().map(id -> knowsRecoveries ? id.toString() : id.clusterId());
             var _ = ownAddress.thenAccept(own ->
                     request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(

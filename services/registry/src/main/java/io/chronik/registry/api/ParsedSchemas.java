@@ -9,7 +9,6 @@ import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.Strictness;
-import org.jspecify.annotations.Nullable;
 
 /// Parses and compares schemas, and keeps recent results in bounded caches. Thread-safe; the slow work runs outside any
 /// lock. Results are cached by the schemas' texts, so no change of the state can make them stale.
@@ -37,15 +36,6 @@ public final class ParsedSchemas {
     /// Parses a registered schema unless it is cached. That can be slow, so do not call this on an event loop.
     public ParsedSchema get(RegistryState state, Schema schema) throws InvalidSchemaException {
         return parse(state.source(schema), Strictness.LENIENT);
-    }
-
-    /// Like [#get], but never parses.
-    public @Nullable ParsedSchema cached(RegistryState state, Schema schema) {
-        try {
-            return parsed.get(new Parse(state.source(schema), Strictness.LENIENT));
-        } catch (InvalidSchemaException e) {
-            return null;
-        }
     }
 
     ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {

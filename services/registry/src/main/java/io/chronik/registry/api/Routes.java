@@ -10,18 +10,6 @@ import java.util.stream.Stream;
 
 /// Finds the [Route] of a request.
 public final class Routes {
-    /// The first path segments that belong to the registry, including those of the parts that it does not support.
-    public static final List<String> ROOTS = List.of(
-            "subjects",
-            "schemas",
-            "config",
-            "mode",
-            "compatibility",
-            "contexts",
-            "associations",
-            "exporters",
-            "dek-registry",
-            "v1");
 
     private record Template(Route route, List<String> segments) {}
 

@@ -4,10 +4,8 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.client.QueryInput;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchRequest;
@@ -18,17 +16,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik search`.
 @Command(
@@ -50,27 +44,13 @@ import picocli.CommandLine.Spec;
             "  chronik search reviews --body '{\"query\":{\"term\":{\"stars\":5}}}' -o json",
             "  chronik search --status"
         })
-public final class SearchCommand implements Callable<Integer> {
+public final class SearchCommand extends ConnectedCommand {
     private static final String SETTING = "chronik.search.enable";
     /// Longer than the longest search that a node allows.
     private static final int TIMEOUT_MS = 100_000;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @Mixin
-    private final Output output = new Output();
-
     @Mixin
     private final SearchOptions options = new SearchOptions();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(
             index = "0",
@@ -229,13 +209,5 @@ public final class SearchCommand implements Callable<Integer> {
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .toList();
-    }
-
-    private boolean isGiven(String option) {
-        return spec.commandLine().getParseResult().hasMatchedOption(option);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

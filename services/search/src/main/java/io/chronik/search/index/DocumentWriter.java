@@ -3,6 +3,7 @@ package io.chronik.search.index;
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.base.Digests;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
@@ -13,7 +14,6 @@ import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.lucene.util.BytesRef;
@@ -116,12 +116,8 @@ final class DocumentWriter {
     }
 
     private static ByteBuffer sha256(ByteBuffer bytes) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(bytes.duplicate());
-            return ByteBuffer.wrap(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest digest = Digests.sha256();
+        digest.update(bytes.duplicate());
+        return ByteBuffer.wrap(digest.digest());
     }
 }

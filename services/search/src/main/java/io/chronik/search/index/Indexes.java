@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
@@ -148,10 +149,6 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     }
 
     private static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(thread::join);
     }
 }

@@ -14,7 +14,6 @@ import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.NumericUtils;
 
 /// The fastest queries for the kinds of fields that have no postings. All have constant scores.
 public final class FieldQueries {
@@ -25,15 +24,6 @@ public final class FieldQueries {
     /// For `LONG`, `DATE` and `BOOLEAN`. The bounds are inclusive.
     public static Query range(FieldKind kind, String path, long min, long max) {
         return SortedNumericDocValuesField.newSlowRangeQuery(kind.luceneName(path), min, max);
-    }
-
-    /// For `DOUBLE`. The bounds are inclusive.
-    public static Query doubleRange(String path, double min, double max) {
-        return range(
-                FieldKind.DOUBLE,
-                path,
-                NumericUtils.doubleToSortableLong(min + 0.0),
-                NumericUtils.doubleToSortableLong(max + 0.0));
     }
 
     /// Matches a whole string. The postings of its first words select the candidates, and doc values confirm them.

@@ -1,10 +1,10 @@
 package io.chronik.sql.cli;
 
 import io.chronik.admin.Failure;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.QueryInput;
 import io.chronik.cli.client.StopSignal;
-import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Terminal;
 import io.chronik.sql.message.SqlClient;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -22,9 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik sql`.
 @Command(
@@ -47,7 +44,7 @@ import picocli.CommandLine.Spec;
             "  chronik sql 'FROM orders WHERE id = $1' --param o-4711 -o json",
             "  chronik sql -f report.sql -O report.parquet"
         })
-public final class SqlCommand implements Callable<Integer> {
+public final class SqlCommand extends BaseCommand {
     /// Keeps a query that begins with a comment from being taken for an option.
     static final class LeadingComment implements IParameterPreprocessor {
         @Override
@@ -57,19 +54,11 @@ public final class SqlCommand implements Callable<Integer> {
         }
     }
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     private final QueryOptions options = new QueryOptions();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Parameters(paramLabel = "QUERY", arity = "0..1", description = "A query, or several separated by semicolons.")
     private @Nullable String query;
@@ -183,9 +172,5 @@ public final class SqlCommand implements Callable<Integer> {
     private OutputFormat format() {
         if (format != null) return format;
         return Optional.ofNullable(outputFile).flatMap(OutputFormat::of).orElse(OutputFormat.table);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

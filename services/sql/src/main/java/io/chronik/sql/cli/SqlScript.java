@@ -1,5 +1,6 @@
 package io.chronik.sql.cli;
 
+import io.chronik.sql.syntax.Spans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -75,16 +76,12 @@ record SqlScript(String text, List<SqlScript.Token> tokens) {
         if (first == '\'') return quoted(text, Kind.STRING, start, start, false);
         if (text.regionMatches(true, start, "e'", 0, 2)) return quoted(text, Kind.STRING, start, start + 1, true);
         if (text.startsWith("--", start)) return run(text, Kind.COMMENT, start, c -> c != '\n' && c != '\r');
-        if (text.startsWith("/*", start)) return blockComment(text, start);
+        if (text.startsWith("/*", start)) return upTo(Spans.endOfComment(text, start), text, Kind.COMMENT, start);
         if (isWordPart(first)) return run(text, Kind.WORD, start, c -> isWordPart(c) || c == '$');
         Matcher tag = DOLLAR_QUOTE.matcher(text).region(start, text.length());
         if (!tag.lookingAt()) return new Token(Kind.SYMBOL, start, start + 1, false);
         int closing = text.indexOf(tag.group(), tag.end());
-        return new Token(
-                Kind.STRING,
-                start,
-                closing < 0 ? text.length() : closing + tag.group().length(),
-                closing < 0);
+        return upTo(closing < 0 ? Spans.OPEN : closing + tag.group().length(), text, Kind.STRING, start);
     }
 
     private static boolean isWordPart(int c) {
@@ -98,27 +95,10 @@ record SqlScript(String text, List<SqlScript.Token> tokens) {
     }
 
     private static Token quoted(String text, Kind kind, int start, int opening, boolean hasEscapes) {
-        char quote = text.charAt(opening);
-        int at = opening + 1;
-        while (at < text.length()) {
-            char c = text.charAt(at);
-            boolean isDoubled = c == quote && at + 1 < text.length() && text.charAt(at + 1) == quote;
-            if (c == quote && !isDoubled) return new Token(kind, start, at + 1, false);
-            at += isDoubled || (hasEscapes && c == '\\') ? 2 : 1;
-        }
-        return new Token(kind, start, text.length(), true);
+        return upTo(Spans.endOfQuoted(text, opening, hasEscapes), text, kind, start);
     }
 
-    /// Such comments nest.
-    private static Token blockComment(String text, int start) {
-        int depth = 0;
-        int at = start;
-        while (at < text.length()) {
-            int change = text.startsWith("/*", at) ? 1 : text.startsWith("*/", at) ? -1 : 0;
-            depth += change;
-            at += change == 0 ? 1 : 2;
-            if (depth == 0) return new Token(Kind.COMMENT, start, at, false);
-        }
-        return new Token(Kind.COMMENT, start, text.length(), true);
+    private static Token upTo(int end, String text, Kind kind, int start) {
+        return new Token(kind, start, end == Spans.OPEN ? text.length() : end, end == Spans.OPEN);
     }
 }

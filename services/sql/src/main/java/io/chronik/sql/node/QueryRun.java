@@ -1,5 +1,6 @@
 package io.chronik.sql.node;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
 import io.chronik.sql.message.SqlError;
@@ -10,9 +11,6 @@ import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.QueryLimits;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /// Takes one query from the queue through a child to its reader. It blocks, so it has a thread of its own.
@@ -113,13 +111,7 @@ final class QueryRun {
     }
 
     private static boolean completesWithin(CompletableFuture<?> event, long waitMs) {
-        try {
-            event.get(waitMs, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException _) {
-            // The state of the future tells.
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = AdminResults.find(event, waitMs);
         return event.isDone();
     }
 

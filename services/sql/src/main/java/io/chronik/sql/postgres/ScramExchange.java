@@ -2,15 +2,14 @@ package io.chronik.sql.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Digests;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.security.scram.ScramCredential;
 
@@ -40,16 +39,11 @@ final class ScramExchange {
         if (!last.group(2).equals(base64(first.group(1).getBytes(UTF_8)))
                 || !last.group(3).equals(nonce)) return Optional.empty();
         String transcript = first.group(2) + "," + challenge() + "," + last.group(1);
-        try {
-            byte[] clientKey = Base64.getDecoder().decode(last.group(4));
-            byte[] signature = hmac(credential.storedKey(), transcript);
-            for (int i = 0; i < clientKey.length; i++) clientKey[i] ^= signature[i];
-            if (!MessageDigest.isEqual(MessageDigest.getInstance("SHA-256").digest(clientKey), credential.storedKey()))
-                return Optional.empty();
-            return Optional.of("v=" + base64(hmac(credential.serverKey(), transcript)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] clientKey = Base64.getDecoder().decode(last.group(4));
+        byte[] signature = hmac(credential.storedKey(), transcript);
+        for (int i = 0; i < clientKey.length; i++) clientKey[i] ^= signature[i];
+        if (!MessageDigest.isEqual(Digests.sha256().digest(clientKey), credential.storedKey())) return Optional.empty();
+        return Optional.of("v=" + base64(hmac(credential.serverKey(), transcript)));
     }
 
     private static Matcher parse(Pattern form, String message) {
@@ -60,10 +54,8 @@ final class ScramExchange {
         return matcher;
     }
 
-    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(key, "HmacSHA256"));
-        return mac.doFinal(text.getBytes(UTF_8));
+    private static byte[] hmac(byte[] key, String text) {
+        return Digests.hmac(new SecretKeySpec(key, "HmacSHA256"), text.getBytes(UTF_8));
     }
 
     private static String base64(byte[] bytes) {

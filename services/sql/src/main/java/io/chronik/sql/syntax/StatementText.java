@@ -29,7 +29,8 @@ public final class StatementText {
             } else if (original.startsWith("--", at)) {
                 while (at < chars.length && chars[at] != '\n' && chars[at] != '\r') blank(chars, at++);
             } else if (original.startsWith("/*", at)) {
-                for (int end = endOfComment(original, at); at < end; ) blank(chars, at++);
+                int end = Spans.endOfComment(original, at);
+                while (at < (end == Spans.OPEN ? chars.length : end)) blank(chars, at++);
             } else {
                 tokens.add(tokenAt(original, at));
                 at = tokens.getLast().end();
@@ -57,18 +58,6 @@ public final class StatementText {
                 || c == 0x2060
                 || c == 0x3000
                 || c == 0xFEFF;
-    }
-
-    private static int endOfComment(String text, int start) {
-        int depth = 0;
-        int at = start;
-        while (at < text.length()) {
-            int change = text.startsWith("/*", at) ? 1 : text.startsWith("*/", at) ? -1 : 0;
-            at += change == 0 ? 1 : 2;
-            depth += change;
-            if (depth == 0) return at;
-        }
-        return text.length();
     }
 
     private static Lexeme tokenAt(String text, int start) {

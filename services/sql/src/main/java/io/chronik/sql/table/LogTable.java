@@ -64,11 +64,6 @@ final class LogTable implements TopicTable {
     }
 
     @Override
-    public List<OffsetRange> ranges() {
-        return sample(_ -> true).ranges();
-    }
-
-    @Override
     public List<TableColumn> columns() {
         if (sampled == null) sample(_ -> true);
         return describe(columns);

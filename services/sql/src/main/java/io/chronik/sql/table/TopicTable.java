@@ -12,9 +12,6 @@ import java.util.function.Predicate;
 public interface TopicTable {
     SourceTopic topic();
 
-    /// From the log start offset to the fixed end, for each partition.
-    List<OffsetRange> ranges();
-
     /// [TableColumn#FIXED], then the typed columns.
     List<TableColumn> columns();
 

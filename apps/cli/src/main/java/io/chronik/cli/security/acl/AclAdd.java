@@ -18,10 +18,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik security acl add`.
 @Command(
@@ -41,9 +39,6 @@ import picocli.CommandLine.Spec;
             "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
         })
 final class AclAdd extends AdministratorCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(
             index = "0",

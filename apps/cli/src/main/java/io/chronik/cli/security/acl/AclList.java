@@ -14,11 +14,8 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik security acl list`.
 @Command(
@@ -51,14 +48,10 @@ final class AclList extends AdministratorCommand {
             description = "A subject of the schema registry; the same as the resource subject:SUBJECT.")
     private AclSyntax.@Nullable AclResource subject;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     protected void checkUsage() {
         if (subject == null) return;
-        if (target != null) throw new ParameterException(spec.commandLine(), "pass either --resource or --subject");
+        if (target != null) throw usage("pass either --resource or --subject");
         target = subject;
     }
 

@@ -8,11 +8,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik security can`.
 @Command(
@@ -34,10 +32,6 @@ public final class CanCommand extends AdministratorCommand {
     /// `operation` and `resource` use Kafka's names. `rule` is the ACL or setting that decided.
     private record Result(
             String principal, String operation, String resource, String host, boolean allowed, String rule) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "USER", description = "A user name, or a certificate's distinguished name.")
     private String user = "";

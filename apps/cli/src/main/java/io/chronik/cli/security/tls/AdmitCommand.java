@@ -1,11 +1,12 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.quorum.directory.NodeProperties;
 import io.chronik.tls.ClusterTls;
+import io.chronik.tls.Pem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -13,14 +14,10 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik security admit`: issues the key and certificate that a new node needs to join a cluster that requires
 /// TLS. Works offline.
@@ -36,19 +33,11 @@ import picocli.CommandLine.Spec;
             "  chronik security admit 4 --data-dir node-4 --name 10.0.0.4",
             "  chronik start --node-id 4 --data-dir node-4 --join 10.0.0.1:9093",
         })
-public final class AdmitCommand implements Callable<Integer> {
+public final class AdmitCommand extends BaseCommand {
     private record Result(int node, String directory, String until, Collection<String> hosts) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Mixin
     private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
 
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
@@ -74,7 +63,7 @@ public final class AdmitCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CertificateHosts.check(hosts, spec.commandLine());
-        if (node < 0) throw new ParameterException(spec.commandLine(), "the node ID must be 0 or greater");
+        if (node < 0) throw usage("the node ID must be 0 or greater");
         SecurityDirectory caFiles = directory.open();
         CertificateAuthority authority = caFiles.authority()
                 .orElseThrow(() -> new Failure("no CA found in " + caFiles
@@ -100,9 +89,9 @@ public final class AdmitCommand implements Callable<Integer> {
         Collection<String> names = CertificateHosts.all(hosts);
         List<X509Certificate> chain =
                 authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
-        files.write(ClusterTls.AUTHORITIES, Pems.text(authority.trusted()));
+        files.write(ClusterTls.AUTHORITIES, Pem.text(authority.trusted()));
         files.write(ClusterTls.SECURITY, SecurityMode.REQUIRED);
-        files.write(ClusterTls.CERTIFICATE, Pems.text(chain));
+        files.write(ClusterTls.CERTIFICATE, Pem.text(chain));
         return new Result(
                 node, files.toString(), ClusterTlsSetup.day(chain.getFirst()).toString(), names);
     }

@@ -1,5 +1,6 @@
 package io.chronik.cli.security.tls;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,12 +21,7 @@ final class Await {
             T found = poll.get();
             if (found != null) return found;
             if (System.nanoTime() > endNs) throw new Failure(timeoutMessage);
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new Failure("interrupted", e);
-            }
+            AdminResults.pause(POLL_MS);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.admin.Failure;
+import io.chronik.base.Digests;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -138,11 +136,7 @@ record CertificateAuthority(
 
     /// The SHA-256 of the encoded public key. Nodes log the fingerprint of theirs.
     static String fingerprint(PublicKey key) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digests.sha256Hex(key.getEncoded());
     }
 
     /// The key and all certificates as one text, so that their file can be replaced atomically.

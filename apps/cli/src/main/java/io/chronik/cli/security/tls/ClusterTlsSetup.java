@@ -7,6 +7,7 @@ import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.TlsProbe;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -113,7 +114,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         }
         List<X509Certificate> all = new ArrayList<>(authority.trusted());
         before.stream().filter(one -> !all.contains(one)).forEach(all::add);
-        BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(all));
+        BrokerSettings.setForAll(admin, AUTHORITIES, Pem.text(all));
         steps.report("nodes", "now trust the CA");
     }
 
@@ -121,7 +122,7 @@ final class ClusterTlsSetup implements AutoCloseable {
     void trustOnly(CertificateAuthority authority) {
         List<X509Certificate> others = new ArrayList<>(trusted());
         others.removeAll(authority.trusted());
-        BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(authority.trusted()));
+        BrokerSettings.setForAll(admin, AUTHORITIES, Pem.text(authority.trusted()));
         steps.report("nodes", "trust only the current CA");
         others.forEach(other -> steps.report(
                 "", "no longer trusted: " + other.getSubjectX500Principal().getName()));
@@ -151,7 +152,7 @@ final class ClusterTlsSetup implements AutoCloseable {
                     before.isEmpty() ? List.of() : CertificateHosts.of(before.getFirst()));
             boolean isValid = !renewed && !before.isEmpty() && isValid(before.getFirst(), authority, request, hosts);
             List<X509Certificate> chain = isValid ? before : authority.sign(request, node.id(), hosts, now, life);
-            if (!isValid) BrokerSettings.set(own, node.id(), CERTIFICATE, Pems.text(chain));
+            if (!isValid) BrokerSettings.set(own, node.id(), CERTIFICATE, Pem.text(chain));
             expected.put(node.id(), chain.getFirst());
             steps.report(
                     "node " + node.id(),

@@ -7,10 +7,7 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// `chronik security init`.
 @Command(
@@ -28,10 +25,6 @@ import picocli.CommandLine.Spec;
         })
 public final class InitCommand extends AdministratorCommand {
     private record Result(String directory, String security, List<StepLog.Step> steps, ClientSettings settings) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
@@ -54,8 +47,7 @@ public final class InitCommand extends AdministratorCommand {
     protected void checkUsage() {
         CertificateHosts.check(hosts, spec.commandLine());
         if (!administrator.matches("[\\w.@-]{1,64}"))
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usage(
                     "--admin " + administrator + " is not a valid user name; use 1 to 64 letters, digits and . _ - @");
         directory.logIn(connection);
     }

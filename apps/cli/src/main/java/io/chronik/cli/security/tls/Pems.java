@@ -5,7 +5,6 @@ import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.Pem;
 import java.security.KeyPair;
 import java.security.PrivateKey;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -15,20 +14,9 @@ import java.util.List;
 final class Pems {
     private Pems() {}
 
-    static String text(Collection<X509Certificate> certificates) {
-        try {
-            StringBuilder text = new StringBuilder();
-            for (X509Certificate certificate : certificates)
-                text.append(Pem.block("CERTIFICATE", certificate.getEncoded()));
-            return text.toString();
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("cannot encode a certificate", e);
-        }
-    }
-
     /// The key (unencrypted PKCS8), followed by the certificates.
     static String text(PrivateKey key, Collection<X509Certificate> certificates) {
-        return Pem.block("PRIVATE KEY", key.getEncoded()) + text(certificates);
+        return Pem.block("PRIVATE KEY", key.getEncoded()) + Pem.text(certificates);
     }
 
     /// The format of a node's own key file.

@@ -8,10 +8,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// `chronik security renew`.
 @Command(
@@ -31,10 +28,6 @@ import picocli.CommandLine.Spec;
 public final class RenewCommand extends AdministratorCommand {
     private record Result(String directory, List<StepLog.Step> steps) {}
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -50,10 +43,8 @@ public final class RenewCommand extends AdministratorCommand {
     @Override
     protected void checkUsage() {
         if (newAuthority && retire)
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--authority and --retire cannot be combined; run --authority first, and --retire"
-                            + " once all clients have the new authority.pem");
+            throw usage("--authority and --retire cannot be combined; run --authority first, and --retire"
+                    + " once all clients have the new authority.pem");
         directory.logIn(connection);
     }
 

@@ -5,6 +5,7 @@ import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
 import io.chronik.admin.Failure;
 import io.chronik.host.text.TextFile;
+import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ final class SecurityDirectory {
 
     /// Writes the trusted certificates first, so that they always include the CA that signs.
     void save(CertificateAuthority authority) {
-        write(TRUSTED, Pems.text(authority.trusted()));
+        write(TRUSTED, Pem.text(authority.trusted()));
         write(AUTHORITY, authority.pem());
     }
 

@@ -9,11 +9,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `chronik security user set`.
 @Command(
@@ -47,10 +44,6 @@ final class UserSet extends AdministratorCommand {
 
     private record Done(String user, List<String> mechanisms, Optional<String> password) {}
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String user = "";
 
@@ -66,9 +59,8 @@ final class UserSet extends AdministratorCommand {
 
     @Override
     protected void checkUsage() {
-        if (user.isBlank()) throw new ParameterException(spec.commandLine(), "the user name is empty");
-        if (source.isContradictory())
-            throw new ParameterException(spec.commandLine(), "use either --generate or --password-file, not both");
+        if (user.isBlank()) throw usage("the user name is empty");
+        if (source.isContradictory()) throw usage("use either --generate or --password-file, not both");
     }
 
     @Override

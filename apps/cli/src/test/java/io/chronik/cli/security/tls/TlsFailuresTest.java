@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
 import io.chronik.cli.client.TlsProbe;
+import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -84,7 +85,7 @@ class TlsFailuresTest {
     }
 
     private String complaint(String address, CertificateAuthority trusted, String... more) throws IOException {
-        Path authority = Files.writeString(directory.resolve("authority.pem"), Pems.text(trusted.trusted()));
+        Path authority = Files.writeString(directory.resolve("authority.pem"), Pem.text(trusted.trusted()));
         Path settings = Files.writeString(
                 directory.resolve("client.properties"),
                 "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location=" + authority + "\n"

@@ -7,8 +7,4 @@ public record OffsetRange(long firstOffset, long lastOffset) {
             throw new IllegalArgumentException("not a range of offsets: " + firstOffset + "-" + lastOffset);
         }
     }
-
-    public long count() {
-        return lastOffset - firstOffset + 1;
-    }
 }

@@ -2,6 +2,7 @@ package io.chronik.tiers.backup.point;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Digests;
 import io.chronik.host.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -66,14 +66,7 @@ public final class BackupKey {
     }
 
     private byte[] derive(String purpose, byte[] salt) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(master);
-            mac.update(salt);
-            return mac.doFinal(("chronik backup " + purpose).getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        return Digests.hmac(master, salt, ("chronik backup " + purpose).getBytes(UTF_8));
     }
 
     @Override

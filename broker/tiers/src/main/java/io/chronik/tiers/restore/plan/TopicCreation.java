@@ -3,7 +3,6 @@ package io.chronik.tiers.restore.plan;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
-import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TierCommand;
@@ -14,6 +13,7 @@ import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.topics.NewPartitions;
+import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.tier.TopicOrigin;
 import java.util.ArrayList;
@@ -23,10 +23,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.internals.Topic;
 
 /// Turns [TopicPlan]s into the commands of one decision: it places their replicas, and admits them against the memory
 /// limits.
@@ -70,20 +67,8 @@ public final class TopicCreation {
     }
 
     public static void checkName(String name, ClusterImage image) {
-        Topic.validate(name);
-        if (InternalTopics.contains(name) || name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
-            throw new InvalidTopicException("The name " + name + " is reserved for an internal topic.");
-        }
-        if (image.topic(name).isPresent()) {
-            throw new TopicExistsException(
-                    "Topic '" + name
-                            + "' already exists. Restore the backup under another name with --as, or delete the existing topic first.");
-        }
-        if (!Topic.hasCollisionChars(name)) return;
-        for (String other : image.topicsByName().keySet()) {
-            if (Topic.hasCollision(name, other))
-                throw new InvalidTopicException("Topic '" + name + "' collides with existing topic: " + other);
-        }
+        RestoreDecision.checkName(
+                name, image, "Restore the backup under another name with --as, or delete the existing topic first.");
     }
 
     /// Adds what `image` lacks of the topic. The remote logs come first, so that no replica leads without its own, even

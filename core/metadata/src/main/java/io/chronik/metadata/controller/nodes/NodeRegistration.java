@@ -23,25 +23,6 @@ public record NodeRegistration(
         long cleanEpoch) {
     public static final long UNKNOWN = -1;
 
-    /// After an unclean start, with the metadata versions of this release.
-    public NodeRegistration(
-            int nodeId,
-            Uuid directoryId,
-            Uuid incarnationId,
-            List<NodeImage.Endpoint> endpoints,
-            @Nullable String rack,
-            long previousIndex) {
-        this(
-                nodeId,
-                directoryId,
-                incarnationId,
-                endpoints,
-                rack,
-                previousIndex,
-                MetadataVersions.OF_THIS_RELEASE.supported(),
-                UNKNOWN);
-    }
-
     public NodeRegistration {
         endpoints = List.copyOf(endpoints);
     }

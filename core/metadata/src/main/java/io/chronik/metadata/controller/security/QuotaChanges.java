@@ -39,11 +39,6 @@ public final class QuotaChanges {
         this.image = image;
     }
 
-    public static Decision<AlterClientQuotasResponseData> alter(
-            AlterClientQuotasRequestData request, ClusterImage image) {
-        return alter(request, image, MemoryLimits.NONE);
-    }
-
     /// The same, within the memory limit.
     public static Decision<AlterClientQuotasResponseData> alter(
             AlterClientQuotasRequestData request, ClusterImage image, MemoryLimits memory) {

@@ -11,8 +11,6 @@ import io.chronik.metadata.link.MirrorRules;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.errors.ApiException;
@@ -55,7 +53,7 @@ public final class CreatePartitions {
                     "More than " + CreateTopics.MAX_PARTITIONS_PER_REQUEST + " additional partitions in one request.");
         CreatePartitions decision = new CreatePartitions(image, quota, memory);
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
-        Set<String> repeated = repeatedNames(request);
+        Set<String> repeated = CreateTopics.repeated(request.topics().stream().map(CreatePartitionsTopic::name));
         for (String name : repeated) {
             response.results().add(result(name, new ApiError(Errors.INVALID_REQUEST, "Duplicate topic name.")));
         }
@@ -135,15 +133,6 @@ public final class CreatePartitions {
             partitions.add(fresh.assigned(first + partitions.size(), assignment.brokerIds(), replicationFactor));
         }
         return partitions;
-    }
-
-    private static Set<String> repeatedNames(CreatePartitionsRequestData request) {
-        Set<String> seen = new HashSet<>();
-        Set<String> repeated = new LinkedHashSet<>();
-        for (CreatePartitionsTopic topic : request.topics()) {
-            if (!seen.add(topic.name())) repeated.add(topic.name());
-        }
-        return repeated;
     }
 
     private static CreatePartitionsTopicResult result(String name, ApiError error) {

@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -100,7 +102,7 @@ public final class CreateTopics {
             throw new PolicyViolationException(
                     "More than " + MAX_PARTITIONS_PER_REQUEST + " partitions in one request.");
         indexCollisions(request);
-        Set<String> repeated = repeatedNames(request);
+        Set<String> repeated = repeated(request.topics().stream().map(CreatableTopic::name));
         for (String name : repeated) {
             response.topics().add(failed(name, new InvalidRequestException("Duplicate topic name.")));
         }
@@ -290,13 +292,10 @@ public final class CreateTopics {
         }
     }
 
-    private static Set<String> repeatedNames(CreateTopicsRequestData request) {
+    /// The names that a request has more than once, in the order of their second occurrence.
+    static Set<String> repeated(Stream<String> names) {
         Set<String> seen = new HashSet<>();
-        Set<String> repeated = new LinkedHashSet<>();
-        for (CreatableTopic topic : request.topics()) {
-            if (!seen.add(topic.name())) repeated.add(topic.name());
-        }
-        return repeated;
+        return names.filter(name -> !seen.add(name)).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static CreatableTopicResult failed(String name, ApiException rejected) {

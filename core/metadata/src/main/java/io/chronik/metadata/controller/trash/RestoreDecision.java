@@ -99,7 +99,10 @@ public final class RestoreDecision {
     }
 
     private Decision<Restored> decide() {
-        checkName();
+        checkName(
+                request.name(),
+                image,
+                "Restore the deleted one under another name with --as, or delete the existing one first.");
         SortedMap<String, String> configs = configs();
         List<PartitionImage> partitions = partitions(configs);
         checkRetention(configs);
@@ -118,15 +121,14 @@ public final class RestoreDecision {
         return new Decision<>(commands, new Restored(id, warnings));
     }
 
-    private void checkName() {
-        String name = request.name();
+    /// Rejects a name that no topic can be restored under. `remedy` is what to do if a topic has it.
+    public static void checkName(String name, ClusterImage image, String remedy) {
         Topic.validate(name);
         if (InternalTopics.contains(name) || name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
             throw new InvalidTopicException("The name " + name + " is reserved for an internal topic.");
         }
         if (image.topic(name).isPresent()) {
-            throw new TopicExistsException("Topic '" + name + "' already exists. Restore the deleted one under"
-                    + " another name with --as, or delete the existing one first.");
+            throw new TopicExistsException("Topic '" + name + "' already exists. " + remedy);
         }
         if (!Topic.hasCollisionChars(name)) return;
         for (String other : image.topicsByName().keySet()) {

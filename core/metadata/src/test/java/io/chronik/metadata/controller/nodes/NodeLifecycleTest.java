@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.Decision;
@@ -512,7 +513,15 @@ class NodeLifecycleTest {
     }
 
     private static NodeRegistration process(int nodeId, Uuid directoryId, int incarnation, long previousIndex) {
-        return new NodeRegistration(nodeId, directoryId, new Uuid(77, incarnation), List.of(), null, previousIndex);
+        return new NodeRegistration(
+                nodeId,
+                directoryId,
+                new Uuid(77, incarnation),
+                List.of(),
+                null,
+                previousIndex,
+                MetadataVersions.OF_THIS_RELEASE.supported(),
+                NodeRegistration.UNKNOWN);
     }
 
     private static PartitionImage partition(ClusterImage image) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ class QuotaChangesTest {
         AlterClientQuotasRequestData request = new AlterClientQuotasRequest.Builder(List.of(alterations), validateOnly)
                 .build((short) 1)
                 .data();
-        var decision = QuotaChanges.alter(request, image);
+        var decision = QuotaChanges.alter(request, image, MemoryLimits.NONE);
         for (Command command : decision.commands()) image = image.apply(command);
         return decision.reply();
     }

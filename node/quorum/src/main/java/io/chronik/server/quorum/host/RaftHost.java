@@ -2,6 +2,7 @@ package io.chronik.server.quorum.host;
 
 import io.chronik.base.Lane;
 import io.chronik.host.config.HostPort;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.Command;
 import io.chronik.server.quorum.AppliedImage;
@@ -327,15 +328,11 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         if (thread.isAlive()) {
             time.runInRealTime();
             client.shutdown(SHUTDOWN_TIMEOUT_MS);
-            join();
+            Interruptible.await(() -> thread.join(2L * SHUTDOWN_TIMEOUT_MS));
         }
         proposals.onEpoch(Integer.MAX_VALUE);
         applied.close();
-        try {
-            background.shutdown();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(background::shutdown);
         client.close();
         log.close();
         metrics.close();
@@ -391,14 +388,6 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
 
     private boolean isVoter(int nodeId) {
         return client.voterNode(nodeId, listener).isPresent();
-    }
-
-    private void join() {
-        try {
-            thread.join(2L * SHUTDOWN_TIMEOUT_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /// Where to look for the leader: at the configured members, which may have left since, and at the voters in the

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A value is a `Long` as [ValueType] represents it, a `BytesRef` for a string, or null if a document has none.
 sealed interface SortKey permits FieldSortKey, BuiltInSortKey {
-    boolean isDescending();
 
     boolean needsScores();
 

@@ -139,10 +139,6 @@ public record Element(String name, @Nullable Object value) {
         return find(key).map(Element::items).orElse(List.of());
     }
 
-    public List<String> texts(String key) {
-        return items(key).stream().map(Element::text).toList();
-    }
-
     /// Any scalar as text.
     public String text() {
         return switch (value) {

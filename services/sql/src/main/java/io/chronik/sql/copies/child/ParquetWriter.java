@@ -10,6 +10,7 @@ import io.chronik.admin.scan.TopicSource;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
+import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
 import io.chronik.sql.table.TopicTable;
@@ -101,7 +102,7 @@ public final class ParquetWriter {
                 .map(column -> ParquetSql.cast(column, column.type(), ParquetSql.storedType(column.type())))
                 .collect(Collectors.joining(", "));
         return "COPY (SELECT " + columns + " FROM (" + table.selectForCopy(range) + ")) TO "
-                + ParquetSql.literal(path.toString())
+                + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " ROW_GROUP_SIZE " + rowGroupRecords + ")";
     }

@@ -23,8 +23,4 @@ public final class ParquetSql {
         String name = column.quotedName();
         return fromType.equals(toType) ? name : "CAST(" + name + " AS " + toType + ") AS " + name;
     }
-
-    public static String literal(String text) {
-        return "'" + text.replace("'", "''") + "'";
-    }
 }

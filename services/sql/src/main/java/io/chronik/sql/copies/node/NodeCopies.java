@@ -4,6 +4,7 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServingNode;
 import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.objectstore.ClaimedStore;
@@ -229,10 +230,6 @@ final class NodeCopies implements AutoCloseable {
         }
         if (running == null) return;
         running.interrupt();
-        try {
-            var _ = running.join(Duration.ofSeconds(10));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Interruptible.await(() -> running.join(Duration.ofSeconds(10)));
     }
 }

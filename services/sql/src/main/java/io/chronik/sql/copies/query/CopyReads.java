@@ -6,6 +6,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.plan.CopyFile;
+import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
@@ -88,7 +89,7 @@ final class CopyReads {
                         column, ParquetSql.storedType(requireNonNull(types.get(column.name()))), column.type()))
                 .collect(Collectors.joining(", "));
         String paths = pieces.stream()
-                .map(piece -> ParquetSql.literal(piece.path().toString()))
+                .map(piece -> SqlNames.literal(piece.path().toString()))
                 .distinct()
                 .collect(Collectors.joining(", "));
         return new TableCopies.Replacement(

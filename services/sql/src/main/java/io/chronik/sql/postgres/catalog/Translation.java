@@ -10,6 +10,7 @@ import io.chronik.sql.postgres.types.PgType;
 import io.chronik.sql.postgres.types.Scalar;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
+import io.chronik.sql.syntax.SqlNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -89,8 +90,8 @@ public final class Translation {
     }
 
     private String fill(String placeholder, List<Argument> arguments) {
-        if (placeholder.equals("database")) return SqlText.literal(session.database());
-        if (placeholder.equals("user")) return SqlText.literal(session.user());
+        if (placeholder.equals("database")) return SqlNames.literal(session.database());
+        if (placeholder.equals("user")) return SqlNames.literal(session.user());
         Catalog.Rowset rows = switch (placeholder) {
             case "tables" -> catalog.tables();
             case "columns" -> catalog.columns(NamedTopics.of(sql, arguments, catalog.ids()));
@@ -171,10 +172,11 @@ public final class Translation {
         String cast = sql.has(at + 1, "::") ? sql.get(type).value() : "";
         if (value.startsWith("{") && sql.isUsedAsArray(at))
             return new Replacement(
-                    SqlText.literal(ArrayText.toEngine(value)) + (cast.isEmpty() ? "::VARCHAR[]" : ""), at + 1);
+                    SqlNames.literal(ArrayText.toEngine(value)) + (cast.isEmpty() ? "::VARCHAR[]" : ""), at + 1);
         if (cast.equals("bytea") && value.matches("\\\\x\\p{XDigit}*+"))
             return new Replacement("unhex('" + value.substring(2) + "')", type + 1);
-        if (cast.equals("regproc")) return new Replacement(SqlText.literal(value.replace("pg_catalog.", "")), type + 1);
+        if (cast.equals("regproc"))
+            return new Replacement(SqlNames.literal(value.replace("pg_catalog.", "")), type + 1);
         return cast.equals("regclass") ? new Replacement(String.valueOf(relationId(value)), type + 1) : null;
     }
 
@@ -208,9 +210,9 @@ public final class Translation {
 
     private @Nullable String constant(String function) {
         return switch (function) {
-            case "version" -> SqlText.literal("PostgreSQL " + session.setting("server_version"));
-            case "current_database", "current_catalog" -> SqlText.literal(session.database());
-            case "current_user", "session_user" -> SqlText.literal(session.user());
+            case "version" -> SqlNames.literal("PostgreSQL " + session.setting("server_version"));
+            case "current_database", "current_catalog" -> SqlNames.literal(session.database());
+            case "current_user", "session_user" -> SqlNames.literal(session.user());
             case "current_schema" -> "'public'";
             case "pg_backend_pid" -> String.valueOf(session.processId());
             default -> null;
@@ -224,11 +226,11 @@ public final class Translation {
         if (isLiteral && function.equals("current_setting")) {
             boolean mayBeMissing =
                     sql.has(open + 3, "true") && !session.settings().containsKey(first.value());
-            return mayBeMissing ? "NULL::VARCHAR" : SqlText.literal(session.setting(first.value()));
+            return mayBeMissing ? "NULL::VARCHAR" : SqlNames.literal(session.setting(first.value()));
         }
         if (isLiteral && function.equals("parse_ident"))
             return nameParts(first.value()).stream()
-                    .map(SqlText::literal)
+                    .map(SqlNames::literal)
                     .collect(Collectors.joining(", ", "([", "]::VARCHAR[])"));
         String template = function.equals("format_type") ? formatType() : Definitions.FUNCTIONS.get(function);
         if (template == null) return null;
@@ -248,7 +250,7 @@ public final class Translation {
         StringBuilder cases = new StringBuilder("(CASE {1}");
         for (PgType type : PgType.all()) {
             String name = type.scalar() != Scalar.NUMERIC || type.isArray()
-                    ? SqlText.literal(type.sqlName())
+                    ? SqlNames.literal(type.sqlName())
                     : "'numeric' || if({2} > 0, '(' || (({2} - 4) >> 16) || ',' || (({2} - 4) & 65535) || ')', '')";
             cases.append(" WHEN ").append(type.oid()).append(" THEN ").append(name);
         }

@@ -3,6 +3,7 @@ package io.chronik.sql.postgres.syntax;
 import io.chronik.sql.postgres.syntax.Token.Kind;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
+import io.chronik.sql.syntax.Spans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,13 +49,8 @@ final class Lexer {
     }
 
     private void skipComment() {
-        int depth = 0;
-        do {
-            if (at >= text.length()) throw unterminated("comment");
-            int change = text.startsWith("/*", at) ? 1 : text.startsWith("*/", at) ? -1 : 0;
-            depth += change;
-            at += change == 0 ? 1 : 2;
-        } while (depth > 0);
+        at = Spans.endOfComment(text, at);
+        if (at == Spans.OPEN) throw unterminated("comment");
     }
 
     private Token next() {
@@ -92,13 +88,10 @@ final class Lexer {
 
     /// The text up to the closing quote, with its escapes.
     private String quoted(char quote, boolean hasBackslashEscapes) {
-        for (int start = at; at < text.length(); at++) {
-            char next = text.charAt(at);
-            boolean isDoubled = next == quote && at + 1 < text.length() && text.charAt(at + 1) == quote;
-            if (isDoubled || (hasBackslashEscapes && next == '\\')) at++;
-            else if (next == quote) return text.substring(start, at++);
-        }
-        throw unterminated(quote == '"' ? "quoted name" : "string");
+        int start = at;
+        at = Spans.endOfQuoted(text, start - 1, hasBackslashEscapes);
+        if (at == Spans.OPEN) throw unterminated(quote == '"' ? "quoted name" : "string");
+        return text.substring(start, at - 1);
     }
 
     private static String unescape(String content) {

@@ -22,10 +22,6 @@ public final class SqlText {
         return new SqlText(source, Lexer.tokens(source));
     }
 
-    public static String literal(String value) {
-        return "'" + value.replace("'", "''") + "'";
-    }
-
     /// The statements between semicolons, without empty ones.
     public List<SqlText> statements() {
         List<SqlText> statements = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
 import io.chronik.schemas.DataType.Struct;
 import io.chronik.schemas.DataType.Union;
+import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.json.JsonStrings;
 import io.chronik.sql.table.json.TextBuffer;
 import java.nio.charset.StandardCharsets;
@@ -47,10 +48,6 @@ public final class SqlTypes {
             case DOUBLE -> Transport.DOUBLE;
             case UNKNOWN, ANY, STRING, LATIN1_BYTES, BASE64_BYTES, TIME -> Transport.VARCHAR;
         };
-    }
-
-    public static String quote(String identifier) {
-        return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 
     static String name(DataType type) {
@@ -124,7 +121,8 @@ public final class SqlTypes {
             when !members.isEmpty() -> {
                 Iterator<String> names = names(members, List.of()).iterator();
                 StringJoiner fields = new StringJoiner(", ", "STRUCT(", ")");
-                members.forEach(member -> fields.add(quote(names.next()) + " " + name(member.type(), isForParsing)));
+                members.forEach(
+                        member -> fields.add(SqlNames.quoted(names.next()) + " " + name(member.type(), isForParsing)));
                 yield fields.toString();
             }
             case Struct _, Union _ -> "JSON";

@@ -2,6 +2,7 @@ package io.chronik.sql.table.scan;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.SqlTypes;
 import java.sql.SQLException;
@@ -71,7 +72,7 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
         StringJoiner sql = new StringJoiner(", ", "SELECT ", " FROM " + NAME + "(" + (scans.size() - 1) + ")");
         for (int i = 0; i < scan.columns().size(); i++) {
             ScanColumn column = scan.columns().get(i);
-            sql.add(column.expression(rawName(i)) + " AS " + SqlTypes.quote(column.name()));
+            sql.add(column.expression(rawName(i)) + " AS " + SqlNames.quoted(column.name()));
         }
         return sql.toString();
     }
