@@ -8,20 +8,11 @@ import org.slf4j.LoggerFactory;
 
 /// Polls key files for changes while the node runs. It compares contents, not modification times, because
 /// Kubernetes updates a mounted secret by changing the target of a symbolic link.
-public final class KeyFileWatcher {
+///
+/// `workers` read the files, which may block.
+public record KeyFileWatcher(Lane clock, Executor workers, CertificateMeter meter) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFileWatcher.class);
     private static final long PAUSE_MS = 2_000;
-
-    private final Lane clock;
-    private final Executor workers;
-    private final CertificateMeter meter;
-
-    /// `workers` read the files, which may block.
-    public KeyFileWatcher(Lane clock, Executor workers, CertificateMeter meter) {
-        this.meter = meter;
-        this.clock = clock;
-        this.workers = workers;
-    }
 
     /// Gives `user` the keys that the node's `settings` name for `listener`, now and whenever they change. Blocks
     /// on the disk.

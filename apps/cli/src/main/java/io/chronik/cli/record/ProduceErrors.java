@@ -18,14 +18,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Explains why a record could not be produced: which limit it exceeded, and how to raise that limit. Queries the
 /// cluster for details that the producer's exception lacks.
-final class ProduceErrors {
+record ProduceErrors(ConnectionOptions connection) {
     private static final String MAX_REQUEST_SIZE = "max.request.size";
-
-    private final ConnectionOptions connection;
-
-    ProduceErrors(ConnectionOptions connection) {
-        this.connection = connection;
-    }
 
     String reason(ProducerRecord<byte[], byte[]> record, Exception error) {
         try {

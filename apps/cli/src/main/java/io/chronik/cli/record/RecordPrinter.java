@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Writes records with their keys and values unchanged. `Terminal` escapes them if the output is a terminal.
-final class RecordPrinter {
+record RecordPrinter(Rendering rendering, OutputStream out) {
     /// The bytes to print for a record.
     interface Rendering {
         byte[] print(ShownRecord shown);
@@ -23,14 +23,6 @@ final class RecordPrinter {
         line[value.length] = '\n';
         return line;
     };
-
-    private final Rendering rendering;
-    private final OutputStream out;
-
-    RecordPrinter(Rendering rendering, OutputStream out) {
-        this.rendering = rendering;
-        this.out = out;
-    }
 
     void print(ShownRecord shown) throws IOException {
         out.write(rendering.print(shown));

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /// The streams groups (KIP-1071) among [Groups], and the descriptions of their topologies (KIP-1331). Threads, futures
 /// and errors are as there.
-public final class StreamsGroups {
+public record StreamsGroups(Groups groups) {
     /// What fits into one record of `__consumer_offsets` by default.
     static final int MAX_TOPOLOGY_BYTES = 1_000_000;
     /// About 5,000 processors. It leaves room for the topology in a record of 1 MiB.
@@ -43,14 +43,8 @@ public final class StreamsGroups {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsGroups.class);
     private static final short FIRST_HEARTBEAT_WITH_DESCRIPTIONS = 1;
 
-    private final Groups groups;
-
     /// @param missingTopics the internal topics that the group is waiting for, which the caller should create
     public record Heartbeat(StreamsGroupHeartbeatResponseData response, List<CreatableTopic> missingTopics) {}
-
-    public StreamsGroups(Groups groups) {
-        this.groups = groups;
-    }
 
     public CompletableFuture<Heartbeat> heartbeat(
             AuthorizableRequestContext context, StreamsGroupHeartbeatRequestData request) {

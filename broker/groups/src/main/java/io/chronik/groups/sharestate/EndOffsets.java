@@ -25,24 +25,13 @@ import org.apache.kafka.server.util.PartitionMetadataClient;
 
 /// Asks the leaders of partitions for their high watermarks, for the lag of share groups. A leader that does not
 /// respond quickly yields an error for its partitions. Any thread.
-public final class EndOffsets implements PartitionMetadataClient {
+public record EndOffsets(
+        int nodeId,
+        Supplier<ClusterImage> image,
+        Function<TopicIdPartition, Optional<Partition>> replicas,
+        PeerNetwork peers)
+        implements PartitionMetadataClient {
     private static final int TIMEOUT_MS = 1_500;
-
-    private final int nodeId;
-    private final Supplier<ClusterImage> image;
-    private final Function<TopicIdPartition, Optional<Partition>> replicas;
-    private final PeerNetwork peers;
-
-    public EndOffsets(
-            int nodeId,
-            Supplier<ClusterImage> image,
-            Function<TopicIdPartition, Optional<Partition>> replicas,
-            PeerNetwork peers) {
-        this.nodeId = nodeId;
-        this.image = image;
-        this.replicas = replicas;
-        this.peers = peers;
-    }
 
     @Override
     public Map<TopicPartition, CompletableFuture<OffsetResponse>> listLatestOffsets(Set<TopicPartition> partitions) {

@@ -36,33 +36,17 @@ import org.apache.kafka.common.TopicPartition;
 /// Ends the promotions that an operator has begun: it waits for the leaders to stop copying, copies group offsets and
 /// settings a last time, and compares both sides. All that it needs is in the metadata, so after a crash the next
 /// supervisor starts over. The methods block. One thread uses it.
-final class PromotionCompleter {
+record PromotionCompleter(
+        MirrorProgressReader progress,
+        LinkProblems problems,
+        GroupOffsetSync groups,
+        SourceFollower follower,
+        RecordCheck records,
+        GroupCheck groupCheck) {
     /// Long enough for a leader that has just died to be replaced.
     private static final long SETTLE_MS = 6_000;
     /// How long a forced promotion tries to read from the source.
     private static final long FORCED_READ_MS = 2_000;
-
-    private final MirrorProgressReader progress;
-    private final LinkProblems problems;
-    private final GroupOffsetSync groups;
-    private final SourceFollower follower;
-    private final RecordCheck records;
-    private final GroupCheck groupCheck;
-
-    PromotionCompleter(
-            MirrorProgressReader progress,
-            LinkProblems problems,
-            GroupOffsetSync groups,
-            SourceFollower follower,
-            RecordCheck records,
-            GroupCheck groupCheck) {
-        this.records = records;
-        this.groupCheck = groupCheck;
-        this.progress = progress;
-        this.problems = problems;
-        this.groups = groups;
-        this.follower = follower;
-    }
 
     /// Promotes all of `mirrors` if nothing is lost. Otherwise all go back to mirroring, and the link's problems say
     /// why.

@@ -23,16 +23,8 @@ import org.apache.kafka.common.requests.ShareAcknowledgeResponse;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 
 /// Builds, counts and sends the responses to ShareFetch and ShareAcknowledge. Thread-safe.
-final class ShareResponder {
+record ShareResponder(LeaderHints leaders, FetchMeter meter) {
     private static final LeaderHints.Leader NO_LEADER = new LeaderHints.Leader(-1, -1);
-
-    private final LeaderHints leaders;
-    private final FetchMeter meter;
-
-    ShareResponder(LeaderHints leaders, FetchMeter meter) {
-        this.leaders = leaders;
-        this.meter = meter;
-    }
 
     void toFetch(ClientRequest request, ShareResult result) {
         LinkedHashMap<TopicIdPartition, ShareFetchResponseData.PartitionData> partitions = new LinkedHashMap<>();

@@ -7,17 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Checks and applies acknowledgements, with Kafka's error codes. All of them are checked before any is applied.
-final class Acknowledgements {
-    private final RunTable table;
-    private final Lifecycle lifecycle;
-    private final Counters counters;
-
-    Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) {
-        this.table = table;
-        this.lifecycle = lifecycle;
-        this.counters = counters;
-    }
-
+record Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) {
     /// The checks that need no state.
     static Optional<Rejected> validate(List<Acknowledgement> batches) {
         long previousLast = -1;

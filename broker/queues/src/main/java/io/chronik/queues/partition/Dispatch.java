@@ -7,16 +7,8 @@ import io.chronik.queues.partition.scan.LogRead;
 /// A record that crashes its consumer would take its whole batch to the delivery limit. So from half of the limit on,
 /// records are *suspects*: they are delivered apart from others, in groups that halve with each attempt, and alone on
 /// the last one.
-final class Dispatch {
+record Dispatch(RunTable table, Lifecycle lifecycle) {
     private static final int MIN_SUSPECT_COUNT = 2;
-
-    private final RunTable table;
-    private final Lifecycle lifecycle;
-
-    Dispatch(RunTable table, Lifecycle lifecycle) {
-        this.table = table;
-        this.lifecycle = lifecycle;
-    }
 
     /// The lowest offset from `offset` on that can be acquired, or `Long.MAX_VALUE`.
     long nextOffset(long offset) {

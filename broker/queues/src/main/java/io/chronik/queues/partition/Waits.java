@@ -7,23 +7,7 @@ import io.chronik.queues.partition.scan.RecordScan;
 
 /// Ends the waits whose time or turn has come: locks, back-offs, delays, and the wait behind a key. Records that
 /// enter the window this way take its room before unread ones do.
-final class Waits {
-    private final RunTable table;
-    private final Lifecycle lifecycle;
-    private final Window window;
-    private final DueIndex dueIndex;
-    private final KeyQueues keys;
-    private final Journal journal;
-
-    Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueIndex, KeyQueues keys, Journal journal) {
-        this.table = table;
-        this.lifecycle = lifecycle;
-        this.window = window;
-        this.dueIndex = dueIndex;
-        this.keys = keys;
-        this.journal = journal;
-    }
-
+record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueIndex, KeyQueues keys, Journal journal) {
     /// Returns how many records have lost their lock.
     long expireLocks(long nowMs) {
         long count = 0;

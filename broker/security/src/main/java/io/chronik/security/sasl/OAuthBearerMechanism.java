@@ -12,17 +12,9 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 
 /// OAUTHBEARER (RFC 7628): the client presents a token, and the token names the principal.
-final class OAuthBearerMechanism implements SaslMechanism {
+record OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) implements SaslMechanism {
     private static final byte SEPARATOR = 1;
     private static final int MAX_SEPARATORS = 64;
-
-    private final JwtValidator tokens;
-    private final LongSupplier wallMs;
-
-    OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) {
-        this.tokens = tokens;
-        this.wallMs = wallMs;
-    }
 
     @Override
     public String name() {

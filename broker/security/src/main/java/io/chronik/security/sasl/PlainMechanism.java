@@ -9,13 +9,7 @@ import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 
 /// PLAIN (RFC 4616). The client sends its user name and password in clear text, so use it only over TLS.
-final class PlainMechanism implements SaslMechanism {
-    private final PasswordVerifier passwords;
-
-    PlainMechanism(PasswordVerifier passwords) {
-        this.passwords = passwords;
-    }
-
+record PlainMechanism(PasswordVerifier passwords) implements SaslMechanism {
     @Override
     public String name() {
         return PlainSaslServer.PLAIN_MECHANISM;

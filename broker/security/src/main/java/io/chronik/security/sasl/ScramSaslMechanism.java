@@ -20,25 +20,11 @@ import org.apache.kafka.common.security.token.delegation.internals.DelegationTok
 /// SCRAM (RFC 5802) for users and for delegation tokens. A token's id is its user name, and its HMAC is its
 /// password (KIP-48). An unknown user gets a [decoy][DecoyCredentials], and fails at the same step as a wrong
 /// password.
-final class ScramSaslMechanism implements SaslMechanism {
+record ScramSaslMechanism(
+        ScramMechanism mechanism, CredentialStore credentials, DecoyCredentials decoys, AuthenticationThreads threads)
+        implements SaslMechanism {
     private static final byte[] EMPTY = {};
     private static final ScramCredential NO_CREDENTIAL = new ScramCredential(EMPTY, EMPTY, EMPTY, 0);
-
-    private final ScramMechanism mechanism;
-    private final CredentialStore credentials;
-    private final DecoyCredentials decoys;
-    private final AuthenticationThreads threads;
-
-    ScramSaslMechanism(
-            ScramMechanism mechanism,
-            CredentialStore credentials,
-            DecoyCredentials decoys,
-            AuthenticationThreads threads) {
-        this.mechanism = mechanism;
-        this.credentials = credentials;
-        this.decoys = decoys;
-        this.threads = threads;
-    }
 
     @Override
     public String name() {

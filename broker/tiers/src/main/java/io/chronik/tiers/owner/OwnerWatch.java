@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /// (`docs/design/backup.md`). An owner counts as gone after a silence, which may have begun before the watch.
 /// Both ends of that part are read from the store's clock, so no two clocks are compared. Blocks, and throws
 /// `StoreFailure`.
-public final class OwnerWatch {
+///
+/// `intervalMs` is assumed as the backup interval of an owner that writes no heartbeat.
+public record OwnerWatch(ObjectStore store, long intervalMs) {
     static final String BACKUPS = "backups/";
 
     private static final String PROBE = "checks/clock";
@@ -21,9 +23,6 @@ public final class OwnerWatch {
 
     /// An earlier release shows itself only by a point or its renewal, by default this often.
     private static final long MAX_POINT_PERIOD_MS = 75_000;
-
-    private final ObjectStore store;
-    private final long intervalMs;
 
     public interface Pause {
         /// Returns after `pauseMs`, and false to end the watch. It ends by itself after `leftMs`.
@@ -34,12 +33,6 @@ public final class OwnerWatch {
         List<String> keys() {
             return objects.stream().map(ObjectStore.Entry::key).toList();
         }
-    }
-
-    /// `intervalMs` is assumed as the backup interval of an owner that writes no heartbeat.
-    public OwnerWatch(ObjectStore store, long intervalMs) {
-        this.store = store;
-        this.intervalMs = intervalMs;
     }
 
     /// The id of the owner, if it has written during the watch.

@@ -26,7 +26,8 @@ import org.apache.kafka.common.resource.ResourceType;
 ///
 /// A restore needs ALTER on the cluster, because it reads a store with the node's credentials, and because the ACLs of
 /// this cluster say nothing about who could read the topic in a backup. It also needs CREATE on the new topic.
-public final class RestoreService implements ExtensionService<RestoreRequest, RestoreReport> {
+public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> restorer)
+        implements ExtensionService<RestoreRequest, RestoreReport> {
     public static final ControllerDecision<Creation, TopicOrigin> DECISION = new ControllerDecision<>(
             new Extension<>(Tags.DECIDE_RESTORE, "restores from a backup", Creation.class, TopicOrigin.class),
             (creation, context) -> {
@@ -40,14 +41,6 @@ public final class RestoreService implements ExtensionService<RestoreRequest, Re
             Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
 
     public record Creation(TopicPlan plan, boolean dryRun) {}
-
-    private final ClusterContext cluster;
-    private final Supplier<TopicRestorer> restorer;
-
-    public RestoreService(ClusterContext cluster, Supplier<TopicRestorer> restorer) {
-        this.cluster = cluster;
-        this.restorer = restorer;
-    }
 
     @Override
     public Extension<RestoreRequest, RestoreReport> extension() {

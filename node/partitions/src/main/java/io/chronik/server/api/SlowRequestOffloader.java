@@ -17,7 +17,10 @@ import org.apache.kafka.common.requests.MetadataRequest;
 /// grows with its own size or with the size of the cluster is authorized, handled and answered
 /// [off the loop][ClientRequest#offLoop]. Produce, Fetch and the small requests that clients send all the time stay on
 /// the loop. An API that is not listed here counts as long.
-public final class SlowRequestOffloader implements RequestInterceptor {
+///
+/// Every request passes through `interceptor`, on whichever thread handles it.
+public record SlowRequestOffloader(RequestInterceptor interceptor, Supplier<ClusterImage> image)
+        implements RequestInterceptor {
     /// The cost of these is proportional to the size of the request.
     private static final Set<ApiKeys> SHORT_WHEN_SMALL = EnumSet.of(
             ApiKeys.LIST_OFFSETS,
@@ -42,15 +45,6 @@ public final class SlowRequestOffloader implements RequestInterceptor {
 
     private static final int SMALL_REQUEST_BYTES = 16 * 1024;
     private static final int FEW_PARTITIONS = 1_000;
-
-    private final RequestInterceptor interceptor;
-    private final Supplier<ClusterImage> image;
-
-    /// Every request passes through `interceptor`, on whichever thread handles it.
-    public SlowRequestOffloader(RequestInterceptor interceptor, Supplier<ClusterImage> image) {
-        this.interceptor = interceptor;
-        this.image = image;
-    }
 
     /// `handler`, always run off the event loop.
     public static ApiHandler offLoop(ApiHandler handler) {

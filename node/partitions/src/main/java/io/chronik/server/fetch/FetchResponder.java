@@ -15,16 +15,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /// Builds, counts and sends Fetch responses. Thread-safe.
-final class FetchResponder {
+record FetchResponder(LeaderHints leaders, FetchMeter meter) {
     private static final short FIRST_VERSION_WITH_HINTS = 16;
-
-    private final LeaderHints leaders;
-    private final FetchMeter meter;
-
-    FetchResponder(LeaderHints leaders, FetchMeter meter) {
-        this.leaders = leaders;
-        this.meter = meter;
-    }
 
     void respond(ClientRequest request, int sessionId, List<FetchedPartition> results) {
         FetchResponseData response = new FetchResponseData().setSessionId(sessionId);

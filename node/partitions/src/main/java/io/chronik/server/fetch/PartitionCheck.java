@@ -20,15 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides from a replica's view what a consumer has to be told about a partition. It never touches the disk.
 /// Stateless.
-final class PartitionCheck {
-    private final PartitionLookup lookup;
-    private final ReadReplicas replicas;
-
-    PartitionCheck(PartitionLookup lookup, ReadReplicas replicas) {
-        this.lookup = lookup;
-        this.replicas = replicas;
-    }
-
+record PartitionCheck(PartitionLookup lookup, ReadReplicas replicas) {
     ClusterImage image() {
         return lookup.image();
     }

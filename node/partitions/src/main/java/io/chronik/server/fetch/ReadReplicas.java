@@ -10,18 +10,9 @@ import java.util.function.Supplier;
 
 /// Chooses the replica that a consumer reads from (KIP-392): the leader, or an ISR member in the consumer's rack.
 /// Thread-safe.
-public final class ReadReplicas {
-    private final int self;
-    private final Supplier<ClusterImage> image;
-    private final boolean rackAware;
-
-    /// Without `rackAware`, all consumers read from the leader.
-    public ReadReplicas(int self, Supplier<ClusterImage> image, boolean rackAware) {
-        this.self = self;
-        this.image = image;
-        this.rackAware = rackAware;
-    }
-
+///
+/// Without `rackAware`, all consumers read from the leader.
+public record ReadReplicas(int self, Supplier<ClusterImage> image, boolean rackAware) {
     /// Whether this follower may serve consumers. One that is not in the ISR may be far behind.
     boolean servesAsFollower(PartitionView view) {
         return view.role() == PartitionView.Role.FOLLOWING

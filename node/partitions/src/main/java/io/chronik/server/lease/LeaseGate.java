@@ -23,18 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// | Committed writes | Nothing: the ISR has confirmed them |
 ///
 /// The lease is not enough for the first row, because a closed connection fences a node before its lease ends.
-public final class LeaseGate {
-    private final int self;
-    private final Lease lease;
-    private final Runnable onWrite;
-
-    /// `onWrite` runs for each Produce request, and must be cheap.
-    public LeaseGate(int self, Lease lease, Runnable onWrite) {
-        this.self = self;
-        this.lease = lease;
-        this.onWrite = onWrite;
-    }
-
+///
+/// `onWrite` runs for each Produce request, and must be cheap.
+public record LeaseGate(int self, Lease lease, Runnable onWrite) {
     /// `first`, and then this gate.
     public RequestInterceptor behind(RequestInterceptor first) {
         return new RequestInterceptor() {

@@ -22,20 +22,10 @@ import org.apache.kafka.common.requests.AssignReplicasToDirsResponse;
 
 /// Reports lost replicas with AssignReplicasToDirs, by assigning them to Kafka's reserved directory id for lost
 /// replicas.
-public final class LostReplicaReport implements LossReport {
+public record LostReplicaReport(int nodeId, LongSupplier nodeEpoch, ControllerChannel channel) implements LossReport {
     private static final long TIMEOUT_MS = 10_000;
     private static final Set<Errors> GONE =
             EnumSet.of(Errors.NONE, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_OR_PARTITION);
-
-    private final int nodeId;
-    private final LongSupplier nodeEpoch;
-    private final ControllerChannel channel;
-
-    public LostReplicaReport(int nodeId, LongSupplier nodeEpoch, ControllerChannel channel) {
-        this.nodeId = nodeId;
-        this.nodeEpoch = nodeEpoch;
-        this.channel = channel;
-    }
 
     @Override
     public CompletableFuture<Void> lost(Map<TopicIdPartition, Integer> replicas) {

@@ -8,15 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// Counts the unclean elections that made this node a leader. Runs on the thread that publishes metadata images.
-public final class UncleanElections implements ImageListener {
-    private final int nodeId;
-    private final ReplicationMeter meter;
-
-    public UncleanElections(int nodeId, ReplicationMeter meter) {
-        this.nodeId = nodeId;
-        this.meter = meter;
-    }
-
+public record UncleanElections(int nodeId, ReplicationMeter meter) implements ImageListener {
     /// A full snapshot is skipped, because it does not show which elections are new.
     @Override
     public void onImage(ImageDelta delta) {

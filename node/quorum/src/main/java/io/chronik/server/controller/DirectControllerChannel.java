@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A request to an unresponsive leader is abandoned as soon as another leader is known, and a late response is
 /// ignored.
-public final class DirectControllerChannel implements ControllerChannel {
+///
+/// `lane` must not be shared.
+public record DirectControllerChannel(Lane lane, PeerNetwork peers, MetadataLog log) implements ControllerChannel {
     static final long RETRY_MS = 20;
     static final long WATCH_MS = 50;
 
@@ -36,17 +38,6 @@ public final class DirectControllerChannel implements ControllerChannel {
     /// Not retried if the first attempt may have been executed, because the second response would not reveal the
     /// first one's outcome.
     private static final Set<ApiKeys> ONLY_ONCE = Set.of(ApiKeys.ALTER_PARTITION);
-
-    private final Lane lane;
-    private final PeerNetwork peers;
-    private final MetadataLog log;
-
-    /// `lane` must not be shared.
-    public DirectControllerChannel(Lane lane, PeerNetwork peers, MetadataLog log) {
-        this.lane = lane;
-        this.peers = peers;
-        this.log = log;
-    }
 
     @Override
     public <R extends AbstractResponse> CompletableFuture<R> send(

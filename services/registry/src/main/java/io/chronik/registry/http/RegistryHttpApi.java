@@ -22,21 +22,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// Serves the registry on one HTTP port. Every error has the body `{"error_code":...,"message":"..."}`. Thread-safe.
-public final class RegistryHttpApi implements HttpApi {
+public record RegistryHttpApi(Supplier<Optional<Started>> node, ResponseBuffers buffers) implements HttpApi {
     private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
     /// A longer response waits for its client in the node's bounded buffers.
     private static final int UNBUFFERED_CHARS = 32 << 10;
 
     /// What exists once the node has started.
     public record Started(RegistryService service, ClientAuthenticator authenticator) {}
-
-    private final Supplier<Optional<Started>> node;
-    private final ResponseBuffers buffers;
-
-    public RegistryHttpApi(Supplier<Optional<Started>> node, ResponseBuffers buffers) {
-        this.node = node;
-        this.buffers = buffers;
-    }
 
     @Override
     public Response respond(Request request, boolean isSafeHost) {

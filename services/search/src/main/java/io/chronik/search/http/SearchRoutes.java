@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// The table of all search routes. Elasticsearch's are served at the root and again below [#PREFIX], where no topic
 /// name clashes with another route.
-public final class SearchRoutes {
+public record SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
     static final String PREFIX = "/v1/search";
 
     private static final List<Route.BodyType> JSON = List.of(Route.BodyType.json(Route.Empty.class));
@@ -36,15 +36,7 @@ public final class SearchRoutes {
             Parameter.of("knn", Parameter.Type.JSON, "A search for the nearest vectors."),
             Parameter.of("rank", Parameter.Type.JSON, "How the rankings of query and knn are combined."));
 
-    private final Supplier<NodeSearch> node;
-    private final ResponseBuffers buffers;
-
     record SearchIndexes(List<IndexStatus> indexes) {}
-
-    public SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
-        this.node = node;
-        this.buffers = buffers;
-    }
 
     /// The routes whose paths start with a fixed segment.
     public List<Route> reserved() {

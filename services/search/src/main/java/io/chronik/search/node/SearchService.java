@@ -11,13 +11,7 @@ import io.chronik.search.message.SearchResponse;
 import java.util.List;
 
 /// Serves the search requests of the CLI.
-public final class SearchService implements SenderService<SearchRequest, SearchResponse> {
-    private final NodeSearch search;
-
-    public SearchService(NodeSearch search) {
-        this.search = search;
-    }
-
+public record SearchService(NodeSearch search) implements SenderService<SearchRequest, SearchResponse> {
     @Override
     public Extension<SearchRequest, SearchResponse> extension() {
         return SearchRequest.EXTENSION;

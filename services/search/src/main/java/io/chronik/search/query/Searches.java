@@ -25,15 +25,7 @@ import org.apache.lucene.search.IndexSearcher;
 
 /// Serves `_search` and `_mapping`. Thread-safe. A request that cannot be served gets an error in Elasticsearch's
 /// shape.
-public final class Searches {
-    private final IndexView.Source indexes;
-    private final InstantSource clock;
-
-    public Searches(IndexView.Source indexes, InstantSource clock) {
-        this.indexes = indexes;
-        this.clock = clock;
-    }
-
+public record Searches(IndexView.Source indexes, InstantSource clock) {
     /// Blocks until the search ends or reaches its timeout. An interrupt cancels it.
     ///
     /// @param log reads the hits in the caller's name, and stays open

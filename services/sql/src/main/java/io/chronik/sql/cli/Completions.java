@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Decides what Tab offers in the shell: topics where a table belongs, and otherwise the columns of the statement's
 /// topics, and keywords. Pure, apart from its lookups.
-final class Completions {
+record Completions(Supplier<List<String>> topics, Function<String, List<String>> columns) {
     private static final List<String> KEYWORDS = words("""
             ALL AND AS ASC BETWEEN BY CASE CAST CROSS DESC DESCRIBE DISTINCT ELSE END EXCEPT EXCLUDE EXISTS EXPLAIN FALSE
             FILTER FROM FULL GROUP HAVING ILIKE IN INNER INTERSECT INTERVAL IS JOIN LEFT LIKE LIMIT NOT NULL OFFSET ON OR
@@ -37,14 +37,6 @@ final class Completions {
 
     /// Each of `texts` can replace `typed`, which is the text just before the cursor.
     record Offer(String typed, List<String> texts) {}
-
-    private final Supplier<List<String>> topics;
-    private final Function<String, List<String>> columns;
-
-    Completions(Supplier<List<String>> topics, Function<String, List<String>> columns) {
-        this.topics = topics;
-        this.columns = columns;
-    }
 
     Offer at(String text, int cursor) {
         SqlScript before = SqlScript.of(text.substring(0, cursor));

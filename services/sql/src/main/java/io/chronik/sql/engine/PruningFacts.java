@@ -16,19 +16,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Tells [Pruning] about the topics and parameters of a query, and has DuckDB compute its constants.
-final class PruningFacts implements Pruning.Facts {
+///
+/// @param columns those that each use of a topic has in this query
+record PruningFacts(QueryDatabase database, QueryParameters parameters, Map<SyntaxNode, List<TableColumn>> columns)
+        implements Pruning.Facts {
     private static final int MAX_CONSTANTS = 200;
-
-    private final QueryDatabase database;
-    private final QueryParameters parameters;
-    private final Map<SyntaxNode, List<TableColumn>> columns;
-
-    /// @param columns those that each use of a topic has in this query
-    PruningFacts(QueryDatabase database, QueryParameters parameters, Map<SyntaxNode, List<TableColumn>> columns) {
-        this.database = database;
-        this.parameters = parameters;
-        this.columns = columns;
-    }
 
     @Override
     public Optional<List<String>> columnsOf(SyntaxNode table) {

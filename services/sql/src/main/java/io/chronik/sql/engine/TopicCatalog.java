@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /// The views of `information_schema`. They list the topics that the user may read, without the internal ones.
-final class TopicCatalog {
+record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase database) {
     private static final String SCHEMAS = "(VALUES ('main'), ('latest')) AS schemas(table_schema)";
 
     enum View {
@@ -36,16 +36,6 @@ final class TopicCatalog {
                     "information_schema has no table " + EngineErrors.shortened(name)
                             + "; it has schemata, tables and columns");
         }
-    }
-
-    private final TopicSource source;
-    private final TopicTables tables;
-    private final QueryDatabase database;
-
-    TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase database) {
-        this.source = source;
-        this.tables = tables;
-        this.database = database;
     }
 
     /// The SELECT behind one use of a view. Its rows are stored in `schema`.

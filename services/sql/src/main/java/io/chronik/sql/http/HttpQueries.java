@@ -14,17 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs queries in the name of an HTTP client.
-final class HttpQueries {
+record HttpQueries(Supplier<SqlQueries> queries) {
     static final long MAX_NUMBER = 999_999_999_999_999L;
     static final Parameter QUERY = Parameter.of("query", Parameter.Type.LONG_TEXT, "One SQL statement.")
             .required();
     static final Parameter TOPIC = Parameter.text("topic", "The name of the topic.");
-
-    private final Supplier<SqlQueries> queries;
-
-    HttpQueries(Supplier<SqlQueries> queries) {
-        this.queries = queries;
-    }
 
     RunningQuery start(Call call, SqlQuery query) {
         return queries.get()

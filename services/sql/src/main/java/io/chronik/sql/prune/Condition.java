@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /// Finds the bounds within which a scan's record must be for a condition to be true. Only comparisons set bounds, so a
 /// condition with bounds is never true for NULL. That is why it can narrow the outer side of a join.
-final class Condition {
+record Condition(
+        FromScope scope, Lineage.Scan scan, BiFunction<SyntaxNode, Constant.Unit, Optional<BigDecimal>> values) {
     private static final long DAY_MS = 86_400_000;
 
     private enum Order {
@@ -35,16 +36,6 @@ final class Condition {
 
     /// An axis as an expression shows it: plain, as `epoch_ms(_timestamp)`, or as `_timestamp::DATE`.
     private record Operand(Lineage.Axis axis, Constant.Unit unit) {}
-
-    private final FromScope scope;
-    private final Lineage.Scan scan;
-    private final BiFunction<SyntaxNode, Constant.Unit, Optional<BigDecimal>> values;
-
-    Condition(FromScope scope, Lineage.Scan scan, BiFunction<SyntaxNode, Constant.Unit, Optional<BigDecimal>> values) {
-        this.scope = scope;
-        this.scan = scan;
-        this.values = values;
-    }
 
     /// The bounds for `condition` to have the value `truth`, and not NULL.
     ScanBounds bounds(SyntaxNode condition, boolean truth) {

@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Turns an expression back into SQL if it is certain to be constant.
-final class ConstantPrinter {
+///
+/// @param parameters the SQL for the value of the parameter with this identifier
+/// @param mayBeColumn for a name such as `current_date`, which a column can hide
+record ConstantPrinter(Function<String, Optional<String>> parameters, Predicate<String> mayBeColumn) {
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "//", "%", "||");
     private static final Pattern FUNCTIONS = Pattern.compile("now|today|ago|get_current_timestamp|transaction_timestamp"
             + "|to_(years|months|weeks|days|hours|minutes|seconds|milliseconds|microseconds|timestamp)"
@@ -19,16 +22,6 @@ final class ConstantPrinter {
             + "|epoch|epoch_ms|trunc|floor|ceil|round|abs|least|greatest");
     private static final Set<String> CLOCKS = Set.of("current_timestamp", "current_date", "localtimestamp");
     private static final int MAX_CHARS = 1_000;
-
-    private final Function<String, Optional<String>> parameters;
-    private final Predicate<String> mayBeColumn;
-
-    /// @param parameters the SQL for the value of the parameter with this identifier
-    /// @param mayBeColumn for a name such as `current_date`, which a column can hide
-    ConstantPrinter(Function<String, Optional<String>> parameters, Predicate<String> mayBeColumn) {
-        this.parameters = parameters;
-        this.mayBeColumn = mayBeColumn;
-    }
 
     Optional<String> print(SyntaxNode node) {
         Optional<String> sql = switch (node.expressionClass()) {

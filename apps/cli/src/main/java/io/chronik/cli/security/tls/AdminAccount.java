@@ -23,19 +23,9 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 
 /// Sets up the administrator: a super user with a client certificate, a SCRAM password, and client properties
 /// files.
-final class AdminAccount {
+record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
     private static final String SUPER_USERS = "super.users";
     private static final int TIMEOUT_MS = 20_000;
-
-    private final String name;
-    private final SecurityDirectory files;
-    private final StepLog steps;
-
-    AdminAccount(String name, SecurityDirectory files, StepLog steps) {
-        this.name = name;
-        this.files = files;
-        this.steps = steps;
-    }
 
     /// Issues a client certificate. A valid existing one is kept unless `renewed` is set.
     void certify(CertificateAuthority authority, Instant now, Duration life, boolean renewed) {

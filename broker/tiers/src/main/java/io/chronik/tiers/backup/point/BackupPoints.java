@@ -15,13 +15,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The backup points in one store. Every method blocks, and throws [StoreFailure] or [BackupFailure].
-public final class BackupPoints {
-    private final ObjectStore store;
-
-    public BackupPoints(ObjectStore store) {
-        this.store = store;
-    }
-
+public record BackupPoints(ObjectStore store) {
     /// Oldest first.
     public List<PointId> list() {
         return await(store.listAll(PointId.PREFIX)).stream()

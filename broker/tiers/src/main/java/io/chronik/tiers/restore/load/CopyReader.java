@@ -17,19 +17,13 @@ import java.util.concurrent.CompletableFuture;
 /// Reads the batches of segments in order, and verifies their checksums. It holds at most [#WINDOW_BYTES], or one
 /// batch. Small segments, of which a quiet partition has many, are requested together. Blocks, and throws
 /// [StoreFailure].
-public final class CopyReader {
+public record CopyReader(Stores stores) {
     static final int WINDOW_BYTES = 4 << 20;
     private static final int MAX_REQUESTS = 16;
 
     public interface BlockSink {
         /// `batches` cover the offsets up to `endOffset`, and belong to the sink. Returns false to end the read.
         boolean accept(ByteBuffer batches, long endOffset);
-    }
-
-    private final Stores stores;
-
-    public CopyReader(Stores stores) {
-        this.stores = stores;
     }
 
     /// The segments of `log` that end above `offset` and begin below its end.

@@ -23,22 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Fills the log of a loading leader from its backup. It begins at the log's end, so it resumes after a crash.
-final class PartitionLoad {
+record PartitionLoad(Partition partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoad.class);
     private static final int REPAIRS_PER_BATCH = 20;
     private static final long POLL_NS = 5_000_000;
-
-    private final Partition partition;
-    private final int leaderEpoch;
-    private final RemoteLog copy;
-    private final BooleanSupplier isWanted;
-
-    PartitionLoad(Partition partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
-        this.partition = partition;
-        this.leaderEpoch = leaderEpoch;
-        this.copy = copy;
-        this.isWanted = isWanted;
-    }
 
     /// Returns when the whole copy is in the log.
     ///

@@ -28,19 +28,9 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 
 /// The controller's check of a topic's tiering settings as a whole. As in Kafka, they may have any valid values while
 /// the topic is not tiered.
-public final class TieringCheck {
+public record TieringCheck(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
     private static final long SAME_AS_TOTAL = -2;
     private static final long UNLIMITED = -1;
-
-    private final ClusterImage image;
-    private final ControllerSettings settings;
-    private final ConfigCatalog catalog;
-
-    public TieringCheck(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
-        this.image = image;
-        this.settings = settings;
-        this.catalog = catalog;
-    }
 
     /// `before` and `after` are the topic's own configs, whose single values are valid. `id` is zero for a new topic.
     ///

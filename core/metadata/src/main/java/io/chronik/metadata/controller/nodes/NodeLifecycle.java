@@ -34,20 +34,10 @@ import org.apache.kafka.common.protocol.Errors;
 
 /// The decisions in a node's lifecycle: registration, fencing, unfencing and controlled shutdown, with the leader
 /// elections and ISR changes that each one causes.
-public final class NodeLifecycle {
-    private final ClusterImage image;
-    private final ControllerSettings settings;
-    private final ConfigCatalog catalog;
-
+public record NodeLifecycle(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
     /// `epoch` is that of the registration. `lostData` means that the node has a different disk, or one that was
     /// rolled back.
     public record Registered(long epoch, boolean lostData) {}
-
-    public NodeLifecycle(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
-        this.image = image;
-        this.settings = settings;
-        this.catalog = catalog;
-    }
 
     /// Returns the node, after checking that `epoch` is its current registration.
     ///

@@ -11,14 +11,8 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
 /// Assigns the replicas of new partitions, either automatically or as the client specifies.
-public final class NewPartitions {
+public record NewPartitions(ClusterImage image) {
     private static final String ALL_FENCED = " are fenced or in controlled shutdown.";
-
-    private final ClusterImage image;
-
-    public NewPartitions(ClusterImage image) {
-        this.image = image;
-    }
 
     /// @throws InvalidReplicationFactorException when there are too few nodes
     public List<PartitionImage> placed(int firstPartition, int count, int replicationFactor, long seed) {

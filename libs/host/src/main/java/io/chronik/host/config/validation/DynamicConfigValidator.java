@@ -21,21 +21,13 @@ import org.apache.kafka.common.requests.ApiError;
 
 /// Validates a dynamic config change on the node that received it, before the controller checks names, values and
 /// existence. Only the node knows its static settings, and which settings it can change at run time.
-public final class DynamicConfigValidator {
+public record DynamicConfigValidator(KafkaConfigCatalog catalog, NodeConfig node) {
     /// The authorizer and the controller ignore per-node dynamic values.
     private static final Set<String> ONLY_FOR_ALL_NODES = Set.of(
             "super.users",
             "allow.everyone.if.no.acl.found",
             "unclean.leader.election.enable",
             TrashSettings.RETENTION_MS);
-
-    private final KafkaConfigCatalog catalog;
-    private final NodeConfig node;
-
-    public DynamicConfigValidator(KafkaConfigCatalog catalog, NodeConfig node) {
-        this.catalog = catalog;
-        this.node = node;
-    }
 
     /// Why `changes` cannot be made to `resource`, or empty if they may go to the controller. With `replaceAll`,
     /// configs that are not in `changes` revert to their defaults (AlterConfigs).

@@ -6,21 +6,7 @@ import io.chronik.schemas.json.graph.Subschema;
 import java.util.List;
 
 /// Compares the keywords of arrays. The positions of a tuple are treated like the properties of an object.
-final class ArrayRules {
-    private final SchemaComparison comparison;
-    private final Subschema reader;
-    private final ValueSet written;
-    private final Pointer at;
-    private final Findings findings;
-
-    ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, Findings findings) {
-        this.comparison = comparison;
-        this.reader = reader;
-        this.written = written;
-        this.at = at;
-        this.findings = findings;
-    }
-
+record ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, Findings findings) {
     void check() {
         int maxItems = writtenMaxItems();
         checkItems(maxItems);

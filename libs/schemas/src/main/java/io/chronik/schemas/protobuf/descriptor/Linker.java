@@ -13,17 +13,7 @@ import io.chronik.schemas.protobuf.descriptor.VisibleNames.Resolved;
 import java.util.List;
 
 /// Makes every type name of a file absolute, as the clients' descriptor pools need them, and builds the descriptor.
-final class Linker {
-    private final VisibleNames names;
-    private final Positions positions;
-    private final SizeBudget budget;
-
-    Linker(VisibleNames names, Positions positions, SizeBudget budget) {
-        this.names = names;
-        this.positions = positions;
-        this.budget = budget;
-    }
-
+record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
     /// Adds the file's packages, types and extensions to the tree.
     static void define(Symbol root, FileDescriptorProtoOrBuilder file) throws InvalidSchemaException {
         String fileName = file.getName();

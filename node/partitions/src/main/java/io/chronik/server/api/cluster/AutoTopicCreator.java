@@ -12,19 +12,7 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 
 /// Creates the missing topics of a Metadata request (`auto.create.topics.enable`) with the node's defaults.
-public final class AutoTopicCreator {
-    private final MetadataService metadata;
-    private final boolean automatic;
-
-    public AutoTopicCreator(MetadataService metadata, boolean automatic) {
-        this.metadata = metadata;
-        this.automatic = automatic;
-    }
-
-    boolean automatic() {
-        return automatic;
-    }
-
+public record AutoTopicCreator(MetadataService metadata, boolean automatic) {
     /// Completes when the topics exist and this node's replicas of them are open, or when they could not be
     /// created. The result is the names that were rejected at a limit, where a retry does not help.
     CompletableFuture<Set<String>> createMissing(Collection<String> names) {

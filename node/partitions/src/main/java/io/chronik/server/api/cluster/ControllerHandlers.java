@@ -14,13 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /// Creates a handler for each entry of [ControllerRequests]. The handler submits the request to the controller,
 /// whichever node that is.
-public final class ControllerHandlers {
-    private final MetadataService metadata;
-
-    public ControllerHandlers(MetadataService metadata) {
-        this.metadata = metadata;
-    }
-
+public record ControllerHandlers(MetadataService metadata) {
     public Map<ApiKeys, ApiHandler> of(List<ControllerRequest<?, ?>> requests) {
         Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
         for (ControllerRequest<?, ?> spec : requests) handlers.put(spec.api(), handler(spec));

@@ -14,17 +14,9 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// DescribeCluster: the nodes and the controller (KIP-700, KIP-919, KIP-1073).
-public final class DescribeClusterHandler implements ApiHandler {
+public record DescribeClusterHandler(MetadataService metadata, AdvertisedAddress addresses) implements ApiHandler {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
-
-    private final MetadataService metadata;
-    private final AdvertisedAddress addresses;
-
-    public DescribeClusterHandler(MetadataService metadata, AdvertisedAddress addresses) {
-        this.metadata = metadata;
-        this.addresses = addresses;
-    }
 
     @Override
     public void handle(ClientRequest request) {

@@ -25,16 +25,9 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
 
 /// DescribeTopicPartitions: topics in order of their names, page by page (KIP-966).
-public final class DescribeTopicPartitionsHandler implements ApiHandler {
-    private final MetadataService metadata;
-    private final int maxPartitions;
-
-    /// `maxPartitions`: the node's bound on a page (max.request.partition.size.limit).
-    public DescribeTopicPartitionsHandler(MetadataService metadata, int maxPartitions) {
-        this.metadata = metadata;
-        this.maxPartitions = maxPartitions;
-    }
-
+///
+/// `maxPartitions`: the node's bound on a page (max.request.partition.size.limit).
+public record DescribeTopicPartitionsHandler(MetadataService metadata, int maxPartitions) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         DescribeTopicPartitionsRequestData requested = ((DescribeTopicPartitionsRequest) request.body()).data();

@@ -34,22 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /// DeleteRecords: advances log start offsets, and responds when the whole ISR has advanced them, so that deleted
 /// records cannot reappear under another leader. It runs on a worker because it syncs to disk.
-public final class DeleteRecordsHandler implements ApiHandler {
-    private final PartitionLookup lookup;
-    private final TopicSettingsSource settings;
-    private final Holds holds;
-    private final RemoteStorage remote;
-    private final Executor workers;
-
-    public DeleteRecordsHandler(
-            PartitionLookup lookup, TopicSettingsSource settings, Holds holds, RemoteStorage remote, Executor workers) {
-        this.lookup = lookup;
-        this.settings = settings;
-        this.holds = holds;
-        this.remote = remote;
-        this.workers = workers;
-    }
-
+public record DeleteRecordsHandler(
+        PartitionLookup lookup, TopicSettingsSource settings, Holds holds, RemoteStorage remote, Executor workers)
+        implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         DeleteRecordsRequest body = (DeleteRecordsRequest) request.body();

@@ -22,13 +22,7 @@ import org.apache.kafka.common.requests.DescribeProducersResponse;
 /// DescribeProducers: the active producers of a partition, with the start offset of each open transaction
 /// (KIP-664). Followers respond too, because `kafka-transactions find-hanging --broker-id` asks a node about all
 /// its replicas.
-public final class DescribeProducersHandler implements ApiHandler {
-    private final PartitionLookup lookup;
-
-    public DescribeProducersHandler(PartitionLookup lookup) {
-        this.lookup = lookup;
-    }
-
+public record DescribeProducersHandler(PartitionLookup lookup) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         DescribeProducersResponseData data = new DescribeProducersResponseData();

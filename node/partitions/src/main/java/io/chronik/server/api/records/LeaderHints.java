@@ -14,15 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the current leader for a client that has sent a request to the wrong node, which saves the client a
 /// Metadata request (KIP-951). Thread-safe.
-public final class LeaderHints {
-    private final Supplier<ClusterImage> image;
-    private final AdvertisedAddress addresses;
-
-    public LeaderHints(Supplier<ClusterImage> image, AdvertisedAddress addresses) {
-        this.image = image;
-        this.addresses = addresses;
-    }
-
+public record LeaderHints(Supplier<ClusterImage> image, AdvertisedAddress addresses) {
     public record Leader(int nodeId, int epoch) {}
 
     public record Node(

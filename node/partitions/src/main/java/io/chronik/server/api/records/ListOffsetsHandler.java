@@ -35,19 +35,9 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 /// ListOffsets: the earliest and latest offsets of a log, and offsets by timestamp. A lookup by timestamp may read
 /// and decompress batches, so such a request runs on a worker. If it needs the object store, the response waits for
 /// the download without a thread, up to the request's timeout (KIP-1075).
-public final class ListOffsetsHandler implements ApiHandler {
+public record ListOffsetsHandler(PartitionLookup lookup, Executor workers, Lane timers) implements ApiHandler {
     private static final short FIRST_VERSION_WITH_EPOCH = 4;
     private static final short FIRST_VERSION_WITH_NOT_AVAILABLE = 5;
-
-    private final PartitionLookup lookup;
-    private final Executor workers;
-    private final Lane timers;
-
-    public ListOffsetsHandler(PartitionLookup lookup, Executor workers, Lane timers) {
-        this.timers = timers;
-        this.lookup = lookup;
-        this.workers = workers;
-    }
 
     @Override
     public void handle(ClientRequest request) {

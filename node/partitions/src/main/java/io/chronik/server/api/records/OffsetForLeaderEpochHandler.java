@@ -19,13 +19,7 @@ import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
 /// OffsetForLeaderEpoch: the end offset of a leader epoch, which lets a client detect log truncation (KIP-320).
-public final class OffsetForLeaderEpochHandler implements ApiHandler {
-    private final PartitionLookup lookup;
-
-    public OffsetForLeaderEpochHandler(PartitionLookup lookup) {
-        this.lookup = lookup;
-    }
-
+public record OffsetForLeaderEpochHandler(PartitionLookup lookup) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         OffsetsForLeaderEpochRequest body = (OffsetsForLeaderEpochRequest) request.body();

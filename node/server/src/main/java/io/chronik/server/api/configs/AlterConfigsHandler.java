@@ -23,26 +23,13 @@ import org.apache.kafka.common.requests.ApiError;
 
 /// AlterConfigs and IncrementalAlterConfigs. Changes to this node's loggers (KIP-412) are applied here. All other
 /// changes are validated against this node's configuration and then submitted to the controller.
-final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler {
-    private final ControllerRequest<Q, A> spec;
-    private final ConfigMessages<Q, A> messages;
-    private final MetadataService metadata;
-    private final DynamicConfigValidator check;
-    private final int nodeId;
-
-    AlterConfigsHandler(
-            ControllerRequest<Q, A> spec,
-            ConfigMessages<Q, A> messages,
-            MetadataService metadata,
-            DynamicConfigValidator check,
-            int nodeId) {
-        this.spec = spec;
-        this.messages = messages;
-        this.metadata = metadata;
-        this.check = check;
-        this.nodeId = nodeId;
-    }
-
+record AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage>(
+        ControllerRequest<Q, A> spec,
+        ConfigMessages<Q, A> messages,
+        MetadataService metadata,
+        DynamicConfigValidator check,
+        int nodeId)
+        implements ApiHandler {
     @Override
     @SuppressWarnings("unchecked") // The API decides the type of the data.
     public void handle(ClientRequest request) {

@@ -25,31 +25,14 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /// DescribeConfigs (KIP-133, KIP-226, KIP-569): the effective configs of topics, groups, this node and its loggers.
-final class DescribeConfigsHandler implements ApiHandler {
+record DescribeConfigsHandler(
+        MetadataService metadata, KafkaConfigCatalog catalog, NodeConfig node, GeneratedSettings own, Executor workers)
+        implements ApiHandler {
     /// Bounds the memory of a response. It is enough for all configs of 5,000 topics.
     private static final int MAX_SETTINGS = 250_000;
 
     /// A repeated resource is charged as a whole broker, however few names it asks for: it takes as long to describe.
     private static final int SETTINGS_PER_REPEAT = 500;
-
-    private final MetadataService metadata;
-    private final KafkaConfigCatalog catalog;
-    private final NodeConfig node;
-    private final GeneratedSettings own;
-    private final Executor workers;
-
-    DescribeConfigsHandler(
-            MetadataService metadata,
-            KafkaConfigCatalog catalog,
-            NodeConfig node,
-            GeneratedSettings own,
-            Executor workers) {
-        this.own = own;
-        this.metadata = metadata;
-        this.catalog = catalog;
-        this.node = node;
-        this.workers = workers;
-    }
 
     @Override
     public void handle(ClientRequest request) {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.ListConfigResourcesResponse;
 
 /// ListConfigResources (KIP-1142): the topics, nodes, groups and client metrics subscriptions that have configs.
 /// Version 0 lists only the subscriptions (KIP-714).
-final class ListConfigResourcesHandler implements ApiHandler {
+record ListConfigResourcesHandler(MetadataService metadata) implements ApiHandler {
     /// In the order in which Kafka lists them, whatever the order in the request.
     private static final List<ConfigResource.Type> ALL = List.of(
             ConfigResource.Type.GROUP,
@@ -23,12 +23,6 @@ final class ListConfigResourcesHandler implements ApiHandler {
             ConfigResource.Type.BROKER_LOGGER,
             ConfigResource.Type.BROKER,
             ConfigResource.Type.TOPIC);
-
-    private final MetadataService metadata;
-
-    ListConfigResourcesHandler(MetadataService metadata) {
-        this.metadata = metadata;
-    }
 
     @Override
     public void handle(ClientRequest request) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Passes the Raft requests of the metadata quorum to the Raft library unchanged. Requests to add or remove voters
 /// go through the controller instead, which knows the nodes' addresses.
-public final class RaftHandler implements ApiHandler {
+public record RaftHandler(MetadataLog log) implements ApiHandler {
     /// The APIs that it handles. It also gets FETCH for the metadata topic.
     public static final Set<ApiKeys> APIS = Set.copyOf(EnumSet.of(
             ApiKeys.VOTE,
@@ -35,12 +35,6 @@ public final class RaftHandler implements ApiHandler {
             ApiKeys.FETCH_SNAPSHOT,
             ApiKeys.UPDATE_RAFT_VOTER,
             ApiKeys.DESCRIBE_QUORUM));
-
-    private final MetadataLog log;
-
-    public RaftHandler(MetadataLog log) {
-        this.log = log;
-    }
 
     @Override
     public void handle(ClientRequest request) {

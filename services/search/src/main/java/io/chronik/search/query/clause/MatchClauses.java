@@ -7,20 +7,8 @@ import java.util.List;
 import org.apache.lucene.search.Query;
 
 /// The clauses that take text as a user types it.
-final class MatchClauses {
+record MatchClauses(TopicIndex topic, TextQueries texts, ValueQueries values, Dates dates) {
     static final int MAX_SLOP = 10_000;
-
-    private final TopicIndex topic;
-    private final TextQueries texts;
-    private final ValueQueries values;
-    private final Dates dates;
-
-    MatchClauses(TopicIndex topic, TextQueries texts, ValueQueries values, Dates dates) {
-        this.topic = topic;
-        this.texts = texts;
-        this.values = values;
-        this.dates = dates;
-    }
 
     Query match(FieldClause clause) {
         Element options = clause.options()

@@ -36,17 +36,7 @@ import org.apache.lucene.util.NumericUtils;
 
 /// Queries for whole values: numbers, dates, booleans and keywords. All have constant scores. A field whose records
 /// disagree about its type is searched in every type that the value can have.
-final class ValueQueries {
-    private final TopicIndex topic;
-    private final ClauseBudget budget;
-    private final Dates defaultDates;
-
-    ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
-        this.topic = topic;
-        this.budget = budget;
-        this.defaultDates = defaultDates;
-    }
-
+record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
     /// Matches the value as a number, a date or a boolean.
     ///
     /// @param isLenient whether a value that does not fit the field matches nothing, rather than being an error

@@ -13,23 +13,13 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 
 /// Reads scattered records of one topic with few, small fetches. Records that share a batch share a fetch.
-public final class HitReader {
+public record HitReader(TopicSource log, SourceTopic topic, Deadline deadline) {
     /// A fetch returns at least one batch, whatever its limit.
     private static final int ONE_BATCH_BYTES = 1;
 
     private static final int RUN_BYTES = 256 << 10;
     /// A record this near to the next one that is wanted starts a larger fetch.
     private static final int RUN_OFFSETS = 256;
-
-    private final TopicSource log;
-    private final SourceTopic topic;
-    private final Deadline deadline;
-
-    public HitReader(TopicSource log, SourceTopic topic, Deadline deadline) {
-        this.log = log;
-        this.topic = topic;
-        this.deadline = deadline;
-    }
 
     /// Stops the cursor at each record that is still in the log. Retention and compaction may have removed others.
     public void read(int partition, NavigableSet<Long> offsets, Consumer<RecordCursor> consumer) {
