@@ -176,6 +176,15 @@
   </build>
 
   <profiles>
+    <!-- For TestCluster. `product` turns this off: it builds no test jars, and the assembly would ask for them. -->
+    <profile>
+      <id>test-cluster</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <dependencies>
+        <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>product</id>
       <build>

@@ -99,7 +99,7 @@ class KeptRecordsOnNodesTest {
         awaitRetentionChecks();
 
         // Then
-        for (String node : List.of("node-0", "node-1")) {
+        for (String node : List.of("node-1", "node-2")) {
             assertThat(directory.resolve(node).resolve("partitions").resolve(id + "-0"))
                     .isDirectoryContaining(file -> file.toString().endsWith(".log") && holdsDueHeader(file));
         }

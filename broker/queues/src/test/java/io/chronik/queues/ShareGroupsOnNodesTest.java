@@ -109,7 +109,7 @@ class ShareGroupsOnNodesTest {
             // Then
             for (int replica : state.partitions().getFirst().replicas()) {
                 Path log = directory
-                        .resolve("node-" + (replica - 1))
+                        .resolve("node-" + replica)
                         .resolve("partitions")
                         .resolve(state.id() + "-0");
                 QueueCluster.eventually(() -> assertThat(log.toFile().list((_, name) -> name.endsWith(".log")))

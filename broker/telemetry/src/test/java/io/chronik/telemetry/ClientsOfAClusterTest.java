@@ -13,13 +13,9 @@ import io.chronik.admin.client.ClientInfo.TopicUse;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.RawClient;
-import io.chronik.net.TestPorts;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.telemetry.payload.Otlp;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,9 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -72,46 +65,27 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two real nodes in the test's process. Every query goes to the first.
 class ClientsOfAClusterTest {
     private static final int MAX_SERIES = 100;
-    private static final Queue<Throwable> FATAL = new ConcurrentLinkedQueue<>();
-    private static List<Node> nodes = List.of();
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestCluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        List<Integer> ports = TestPorts.reserve(2);
-        nodes = IntStream.of(1, 2)
-                .mapToObj(id -> CompletableFuture.supplyAsync(
-                        () -> Node.start(config(directory, id, ports), FATAL::add),
-                        task -> Thread.ofPlatform().start(task)))
-                .toList()
-                .stream()
-                .map(CompletableFuture::join)
-                .toList();
-    }
-
-    private static NodeConfig config(Path directory, int id, List<Integer> ports) {
-        List<String> settings = List.of(
-                "node.id=" + id,
-                "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
-                "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
-                "controller.quorum.voters=1@127.0.0.1:" + ports.get(0) + ",2@127.0.0.1:" + ports.get(1),
+        cluster = new TestCluster(
+                directory,
+                2,
                 "broker.session.timeout.ms=30000",
                 "controller.quorum.fetch.timeout.ms=15000",
                 "chronik.http.listener=127.0.0.1:0",
-                "chronik.sentinel.enable=false",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found=true",
                 "chronik.telemetry.default.interval.ms=200",
                 "chronik.telemetry.prometheus.max.series=" + MAX_SERIES);
-        return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
-        for (Thread closing : nodes.stream()
-                .map(node -> Thread.ofPlatform().start(node::close))
-                .toList()) closing.join();
-        assertThat(FATAL).isEmpty();
+    static void stop() {
+        cluster.close();
     }
 
     @Test
@@ -163,7 +137,7 @@ class ClientsOfAClusterTest {
         // Given
         createTopic("secret", Map.of(0, List.of(2)));
         try (var producer = producer("spy", false);
-                RawClient client = connect(nodes.get(1))) {
+                RawClient client = connect(cluster.node(2))) {
             AdminResults.await(producer.send(new ProducerRecord<>("secret", "v")));
             AbstractRequest push =
                     push(client, Otlp.gauge("of.secret", 1, "topic", "secret"), Otlp.gauge("of.nothing", 1));
@@ -203,7 +177,7 @@ class ClientsOfAClusterTest {
                 .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1_000)));
         var fetch = new FetchRequest(
                 new FetchRequestData().setMaxWaitMs(60_000).setMinBytes(1).setTopics(List.of(topic)), (short) 12);
-        try (RawClient client = connect(nodes.getFirst())) {
+        try (RawClient client = connect(cluster.node(1))) {
             PushTelemetryRequest last = push(client, Otlp.gauge("last", 1));
             last.data().setTerminating(true);
 
@@ -221,14 +195,14 @@ class ClientsOfAClusterTest {
         Metric[] many = IntStream.range(0, 3 * MAX_SERIES)
                 .mapToObj(i -> Otlp.gauge("x\"} 1\nforged_metric " + i, i))
                 .toArray(Metric[]::new);
-        try (RawClient client = connect(nodes.getFirst());
+        try (RawClient client = connect(cluster.node(1));
                 var producer = producer("modest", false)) {
             producer.partitionsFor("quiet-too");
             AbstractRequest push = push(client, many);
             client.send(push, 2).receive(push, 2);
 
             // When
-            List<String> lines = scrape(nodes.getFirst());
+            List<String> lines = scrape(cluster.node(1));
 
             // Then
             assertThat(lines)
@@ -258,7 +232,7 @@ class ClientsOfAClusterTest {
             NewTopic topic = new NewTopic(name, replicas).configs(Map.of("max.message.bytes", "10000"));
             AdminResults.await(admin.createTopics(List.of(topic)).all());
         }
-        eventually(() -> assertThat(nodes)
+        eventually(() -> assertThat(cluster.nodes())
                 .allMatch(node -> node.context().image().topic(name).isPresent()));
     }
 
@@ -273,7 +247,7 @@ class ClientsOfAClusterTest {
     }
 
     private static Admin nodeAdmin() {
-        return Admin.create(nodes.getFirst().context().clientProperties());
+        return Admin.create(cluster.node(1).context().clientProperties());
     }
 
     private static KafkaProducer<String, String> producer(String clientId, boolean pushes) {
@@ -311,7 +285,7 @@ class ClientsOfAClusterTest {
     }
 
     private static String bootstrap() {
-        return "127.0.0.1:" + port(nodes.getFirst());
+        return "127.0.0.1:" + port(cluster.node(1));
     }
 
     private static RawClient connect(Node node) throws IOException {

@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.base.Lazy;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
 import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.RequestHandler;
 import io.chronik.net.TestPorts;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
@@ -18,16 +20,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -35,38 +38,100 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
-/// Real nodes in the test's process, with the features of its class path. Node ids start at 1.
+/// Real nodes in the test's process, by default with the features of its class path. Node ids start at 1.
+///
+/// Settings are written as `name=value`, where `{port}` stands for a free port. A later one replaces an earlier one.
 public final class TestCluster implements AutoCloseable {
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private final Map<Integer, NodeConfig> configs = new TreeMap<>();
-    private final Map<Integer, String> addresses = new TreeMap<>();
-    private final Map<Integer, Node> running = new ConcurrentHashMap<>();
-    private final Admin admin;
+    private static final String VOTERS = "controller.quorum.voters=";
+    private static final String JOIN = "controller.quorum.bootstrap.servers=";
+    private static final long TIMEOUT_S = 120;
 
-    /// @param more settings as `name=value`, in which `{port}` stands for a free port
-    public TestCluster(Path directory, int size, String... more) {
-        List<Integer> ports = TestPorts.reserve(size);
-        String voters = IntStream.range(0, size)
-                .mapToObj(i -> (i + 1) + "@127.0.0.1:" + ports.get(i))
-                .collect(Collectors.joining(","));
+    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
+    private final Map<Integer, Member> members = new TreeMap<>();
+    private final Map<Integer, Node> running = new ConcurrentSkipListMap<>();
+    private final Lazy<Admin> admin = new Lazy<>(() -> Admin.create(properties()));
+    private Supplier<Features> features = Features::discover;
+    private UnaryOperator<RequestHandler> aroundRequests = UnaryOperator.identity();
+
+    private record Member(int port, int internalPort, List<String> settings) {}
+
+    /// Returns when all nodes serve.
+    public TestCluster(Path directory, int size, String... settings) {
+        this(size, directory, settings);
+        start();
+    }
+
+    private TestCluster(int size, Path directory, String... settings) {
         for (int id = 1; id <= size; id++) {
-            addresses.put(id, "127.0.0.1:" + TestPorts.reserve());
-            List<String> settings = new ArrayList<>(List.of(
+            members.put(id, new Member(TestPorts.reserve(), TestPorts.reserve(), new ArrayList<>()));
+            set(
+                    id,
                     "node.id=" + id,
                     "log.dirs=" + directory.resolve("node-" + id),
-                    "listeners=PLAINTEXT://" + addresses.get(id),
-                    "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
+                    "listeners=PLAINTEXT://" + address(id),
+                    "chronik.internal.listener=" + internalAddress(id),
                     "chronik.http.listener=off",
                     "chronik.sentinel.enable=false",
                     "offsets.topic.num.partitions=1",
-                    "transaction.state.log.num.partitions=1"));
-            if (size > 1) settings.add("controller.quorum.voters=" + voters);
-            for (String setting : more) settings.add(setting.replace("{port}", String.valueOf(TestPorts.reserve())));
-            configs.put(
-                    id, new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE));
+                    "transaction.state.log.num.partitions=1");
+            set(id, settings);
         }
-        inParallel(configs.keySet(), this::start);
-        admin = Admin.create(properties());
+    }
+
+    /// For a test that prepares its nodes further, or starts them one by one.
+    public static TestCluster unstarted(Path directory, int size, String... settings) {
+        return new TestCluster(size, directory, settings);
+    }
+
+    /// Applies from the node's next start. All nodes are voters, unless its settings name voters or bootstrap servers.
+    public TestCluster set(int id, String... settings) {
+        for (String setting : settings) {
+            member(id)
+                    .settings()
+                    .add(
+                            setting.contains("{port}")
+                                    ? setting.replace("{port}", String.valueOf(TestPorts.reserve()))
+                                    : setting);
+        }
+        return this;
+    }
+
+    /// For all nodes.
+    public TestCluster set(String... settings) {
+        members.keySet().forEach(id -> set(id, settings));
+        return this;
+    }
+
+    /// `each` is called for every start of a node, because a feature belongs to one node.
+    public TestCluster features(Supplier<Features> each) {
+        features = each;
+        return this;
+    }
+
+    /// Wraps the handler of the client listeners.
+    public TestCluster aroundRequests(UnaryOperator<RequestHandler> wrapper) {
+        aroundRequests = wrapper;
+        return this;
+    }
+
+    /// Starts these nodes, or all, at the same time. Returns when they serve, or throws why one does not.
+    public TestCluster start(int... ids) {
+        inParallel(orAll(ids, members), id -> start(id, features.get()));
+        return this;
+    }
+
+    public void start(int id, Features own) {
+        List<String> settings = new ArrayList<>(member(id).settings());
+        if (members.size() > 1 && settings.stream().noneMatch(each -> each.startsWith(VOTERS) || each.startsWith(JOIN)))
+            settings.add(VOTERS + voters());
+        NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog(), own::checkSettings)
+                .load(null, Map.of(), settings, StartFlags.NONE);
+        running.put(id, Node.start(config, own, fatal::add, aroundRequests));
+    }
+
+    /// Stops these nodes, or all that are running, at the same time.
+    public void stop(int... ids) {
+        inParallel(orAll(ids, running), id -> requireNonNull(running.remove(id)).close());
     }
 
     public static void eventually(ThrowingRunnable assertion) {
@@ -79,11 +144,47 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public Admin admin() {
-        return admin;
+        return admin.get();
     }
 
     public Node node(int id) {
         return requireNonNull(running.get(id));
+    }
+
+    /// Those that are running, by id.
+    public List<Node> nodes() {
+        return List.copyOf(running.values());
+    }
+
+    /// The port of the node's PLAINTEXT listener. It outlasts a restart, unless the test has set `listeners`.
+    public int port(int id) {
+        Node node = running.get(id);
+        int reserved = member(id).port();
+        return node == null ? reserved : node.ports().getOrDefault("PLAINTEXT", reserved);
+    }
+
+    public String address(int id) {
+        return "127.0.0.1:" + port(id);
+    }
+
+    public int internalPort(int id) {
+        return member(id).internalPort();
+    }
+
+    public String internalAddress(int id) {
+        return "127.0.0.1:" + internalPort(id);
+    }
+
+    /// All nodes, as a value of `controller.quorum.voters`.
+    public String voters() {
+        return members.keySet().stream()
+                .map(id -> id + "@" + internalAddress(id))
+                .collect(Collectors.joining(","));
+    }
+
+    /// The addresses of these nodes, or of all.
+    public String bootstrapServers(int... ids) {
+        return orAll(ids, members).stream().map(this::address).collect(Collectors.joining(","));
     }
 
     public ServingContext context(int id) {
@@ -91,32 +192,17 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// The properties of a client that bootstraps from these nodes, or from all.
-    public Map<String, Object> properties(Integer... ids) {
-        String servers = (ids.length == 0 ? addresses.keySet().stream() : Stream.of(ids))
-                .map(addresses::get)
-                .collect(Collectors.joining(","));
-        return new HashMap<>(Map.of("bootstrap.servers", servers, "retry.backoff.ms", 10));
-    }
-
-    public void start(int id) {
-        start(id, Features.discover());
-    }
-
-    public void start(int id, Features features) {
-        running.put(id, Node.start(requireNonNull(configs.get(id)), features, fatal::add, UnaryOperator.identity()));
-    }
-
-    public void stop(int id) {
-        requireNonNull(running.remove(id)).close();
+    public Map<String, Object> properties(int... ids) {
+        return new HashMap<>(Map.of("bootstrap.servers", bootstrapServers(ids), "retry.backoff.ms", 10));
     }
 
     /// With a replica on each node. Returns when all running nodes know the topic.
     public void createTopic(String name, int partitions, Map<String, String> topicConfigs) {
-        createTopic(new NewTopic(name, partitions, (short) configs.size()).configs(topicConfigs));
+        createTopic(new NewTopic(name, partitions, (short) members.size()).configs(topicConfigs));
     }
 
     public void createTopic(NewTopic topic) {
-        AdminResults.await(admin.createTopics(List.of(topic)).all());
+        AdminResults.await(admin().createTopics(List.of(topic)).all());
         eventually(() -> assertThat(running.values())
                 .allMatch(node -> node.context().image().topic(topic.name()).isPresent()));
     }
@@ -129,16 +215,32 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        admin.close(Duration.ZERO);
-        inParallel(Set.copyOf(running.keySet()), this::stop);
+        admin.ifBuilt().ifPresent(built -> built.close(Duration.ZERO));
+        stop();
         assertThat(fatal).isEmpty();
     }
 
-    private static void inParallel(Set<Integer> ids, IntConsumer action) {
-        ids.stream()
-                .map(id -> CompletableFuture.runAsync(
-                        () -> action.accept(id), task -> Thread.ofPlatform().start(task)))
-                .toList()
-                .forEach(CompletableFuture::join);
+    private Member member(int id) {
+        return requireNonNull(members.get(id));
+    }
+
+    private static List<Integer> orAll(int[] ids, Map<Integer, ?> all) {
+        return ids.length == 0
+                ? List.copyOf(all.keySet())
+                : IntStream.of(ids).boxed().toList();
+    }
+
+    private static void inParallel(List<Integer> ids, IntConsumer action) {
+        try {
+            ids.stream()
+                    .map(id -> CompletableFuture.runAsync(
+                                    () -> action.accept(id),
+                                    task -> Thread.ofPlatform().daemon().start(task))
+                            .orTimeout(TIMEOUT_S, TimeUnit.SECONDS))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 }

@@ -3,10 +3,8 @@ package io.chronik.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.NodeContext;
@@ -17,11 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.ServiceLoader;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,23 +38,18 @@ class FeatureFindingsTest {
         // Given
         List<Feature> features = new ArrayList<>(List.of(new Ailing()));
         ServiceLoader.load(Feature.class).forEach(features::add);
-        List<String> settings = List.of(
-                "log.dirs=" + directory,
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=127.0.0.1:0");
-        var config = new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-        Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
+        TestCluster cluster = TestCluster.unstarted(directory, 1, "chronik.http.listener=127.0.0.1:0");
 
         // When
-        try (Node node = Node.start(config, Features.of(features), fatal::add, UnaryOperator.identity())) {
+        try (cluster) {
+            cluster.start(1, Features.of(features));
             // Then, repeatedly, because the overview omits the warnings of a node that responds slowly
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .ignoreException(IOException.class)
-                    .untilAsserted(() -> assertThat(overview(node)).contains("\"node 1: the archive is unreachable\""));
+                    .untilAsserted(() ->
+                            assertThat(overview(cluster.node(1))).contains("\"node 1: the archive is unreachable\""));
         }
-        assertThat(fatal).isEmpty();
     }
 
     private static String overview(Node node) throws IOException {

@@ -5,22 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.api.metrics.MetricFamilies.Definition;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.registry.api.Routes;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.feature.NodeContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,20 +36,13 @@ class NodeReferenceTest {
 
     @BeforeAll
     static void readWhatANodeRegisters(@TempDir Path directory) {
-        List<String> settings = List.of(
-                "log.dirs=" + directory,
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=127.0.0.1:0");
-        var config = new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-        Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-        try (Node node = Node.start(config, fatal::add)) {
+        try (var cluster = new TestCluster(directory, 1, "chronik.http.listener=127.0.0.1:0")) {
+            Node node = cluster.node(1);
             startGroupCoordinator(node);
             NodeContext context = node.context().node();
             routes = context.router().routes();
             metrics = context.metrics().definitions();
         }
-        assertThat(fatal).isEmpty();
     }
 
     /// The group metrics are registered by the first group request.

@@ -1,6 +1,6 @@
 package io.chronik.cli.restore;
 
-import static io.chronik.cli.restore.LocalNode.eventually;
+import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;

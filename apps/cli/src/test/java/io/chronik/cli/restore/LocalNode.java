@@ -1,15 +1,13 @@
 package io.chronik.cli.restore;
 
+import static io.chronik.server.TestCluster.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.cli.Chronik;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
@@ -18,9 +16,9 @@ import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.coordinator.ShareStateAdmin;
 import io.chronik.server.extension.ControllerDecision;
-import io.chronik.server.feature.Features;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import java.io.PrintWriter;
@@ -34,8 +32,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -46,51 +42,36 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 import picocli.CommandLine;
 
-/// A node with all features in the test's process, and clients for it.
+/// A [TestCluster] of one node with all features, and clients for it.
 final class LocalNode implements AutoCloseable {
     record Result(int exitCode, String out, String err) {}
 
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
     private final Deque<Runnable> clients = new ArrayDeque<>();
+    private final TestCluster cluster;
     private final Node node;
     private final String address;
     final Admin admin;
 
     LocalNode(Path directory, String... more) {
-        List<String> settings = new ArrayList<>(List.of(
-                "log.dirs=" + directory,
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.backup.interval.ms=1000",
-                "log.retention.check.interval.ms=100",
-                "offsets.topic.num.partitions=2",
-                "transaction.state.log.num.partitions=1",
-                "share.coordinator.state.topic.num.partitions=1",
-                "group.initial.rebalance.delay.ms=0",
-                "group.share.min.heartbeat.interval.ms=50",
-                "group.share.heartbeat.interval.ms=50",
-                "group.share.assignment.interval.ms=0"));
-        settings.addAll(List.of(more));
-        node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog(), Features.discover()::checkSettings)
-                        .load(null, Map.of(), settings, StartFlags.NONE),
-                fatal::add);
-        address = "127.0.0.1:" + node.ports().get("PLAINTEXT");
+        cluster = TestCluster.unstarted(
+                        directory,
+                        1,
+                        "log.dirs=" + directory,
+                        "chronik.backup.interval.ms=1000",
+                        "log.retention.check.interval.ms=100",
+                        "offsets.topic.num.partitions=2",
+                        "share.coordinator.state.topic.num.partitions=1",
+                        "group.initial.rebalance.delay.ms=0",
+                        "group.share.min.heartbeat.interval.ms=50",
+                        "group.share.heartbeat.interval.ms=50",
+                        "group.share.assignment.interval.ms=0")
+                .set(more)
+                .start();
+        node = cluster.node(1);
+        address = cluster.address(1);
         admin = Admin.create(properties(Map.of()));
-    }
-
-    static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(45))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .ignoreExceptions()
-                .untilAsserted(assertion);
     }
 
     ClusterImage image() {
@@ -216,8 +197,10 @@ final class LocalNode implements AutoCloseable {
     @Override
     public void close() {
         admin.close(Duration.ZERO);
-        node.close();
-        while (!clients.isEmpty()) clients.pop().run();
-        assertThat(fatal).isEmpty();
+        try {
+            cluster.close();
+        } finally {
+            while (!clients.isEmpty()) clients.pop().run();
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.cli.restore;
 
 import static io.chronik.admin.AdminResults.await;
-import static io.chronik.cli.restore.LocalNode.eventually;
+import static io.chronik.server.TestCluster.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,6 +1,6 @@
 package io.chronik.links.node;
 
-import static io.chronik.links.node.LocalCluster.eventually;
+import static io.chronik.server.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,7 @@ class LinkCredentialsTest {
     @Test
     void noFileHasTheCredentialsAndTheOperatorsKeyReplacesTheGeneratedOne(@TempDir Path directory) throws IOException {
         Path data = directory.resolve("target");
-        Path keys = data.resolve("node-0/link-keys");
+        Path keys = data.resolve("node-1/link-keys");
         Path keyFile = Files.writeString(directory.resolve("key"), "k".repeat(32));
         try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1)) {
             source.createTopic("orders", 1, Map.of());
@@ -79,7 +79,7 @@ class LinkCredentialsTest {
                 assertThat(new LinkCredentials(cluster).reveal(stored)).isEqualTo(PROPERTIES);
             });
             target.links.delete("old");
-            eventually(() -> assertThat(directory.resolve("node-0/link-keys")).isEmptyDirectory());
+            eventually(() -> assertThat(directory.resolve("node-1/link-keys")).isEmptyDirectory());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.links.node;
 
 import static io.chronik.admin.AdminResults.await;
-import static io.chronik.links.node.LocalCluster.eventually;
+import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
@@ -469,7 +469,7 @@ class LinkOperationsTest {
         target.links.create("private", spec("private"));
 
         eventually(() -> assertThat(
-                        Files.getPosixFilePermissions(directory.resolve("target/node-0/metadata/__cluster_metadata-0")))
+                        Files.getPosixFilePermissions(directory.resolve("target/node-1/metadata/__cluster_metadata-0")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------")));
     }
 

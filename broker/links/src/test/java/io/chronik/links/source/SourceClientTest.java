@@ -11,11 +11,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.security.SecurityFeature;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.feature.Features;
 import io.chronik.tls.TestCa;
 import java.io.IOException;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -48,24 +44,21 @@ import org.slf4j.LoggerFactory;
 class SourceClientTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final String PASSWORD = "admin-\"secret";
-    private static final Queue<Throwable> FATAL = new ConcurrentLinkedQueue<>();
 
     @TempDir
     static Path directory;
 
     private static TestCa ca;
-    private static Node node;
+    private static TestCluster cluster;
 
     @BeforeAll
     static void startSource() throws Exception {
         ca = new TestCa();
         Path trusted = Files.writeString(directory.resolve("ca.pem"), TestCa.pem(ca.certificate()));
-        List<String> settings = List.of(
-                "log.dirs=" + directory.resolve("data"),
+        cluster = TestCluster.unstarted(
+                directory,
+                1,
                 "listeners=SASL_SSL://127.0.0.1:0,SSL://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
                 "ssl.keystore.type=PEM",
                 "ssl.keystore.location=" + ca.issue("CN=node").writePem(directory.resolve("node.pem")),
                 "ssl.truststore.type=PEM",
@@ -73,17 +66,12 @@ class SourceClientTest {
                 "listener.name.ssl.ssl.client.auth=required",
                 "listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule"
                         + " required user_admin=\"admin-\\\"secret\";");
-        node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE),
-                Features.of(List.of(new SecurityFeature())),
-                FATAL::add,
-                UnaryOperator.identity());
+        cluster.start(1, Features.of(List.of(new SecurityFeature())));
     }
 
     @AfterAll
     static void stopSource() {
-        node.close();
-        assertThat(FATAL).isEmpty();
+        cluster.close();
     }
 
     @Test
@@ -135,7 +123,7 @@ class SourceClientTest {
             notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             SourceConfig config = SourceConfig.of(
                     "127.0.0.1:" + notListening.getLocalPort() + ",localhost:"
-                            + node.ports().get("SASL_SSL"),
+                            + cluster.node(1).ports().get("SASL_SSL"),
                     sasl("PLAIN", "admin", "wrong-secret"));
 
             assertThatThrownBy(() -> brokers(config))
@@ -248,7 +236,7 @@ class SourceClientTest {
     }
 
     private static SourceConfig config(String listener, Map<String, String> properties) {
-        return SourceConfig.of("localhost:" + node.ports().get(listener), properties);
+        return SourceConfig.of("localhost:" + cluster.node(1).ports().get(listener), properties);
     }
 
     private static Map<String, String> sasl(String mechanism, String user, String password) throws Exception {

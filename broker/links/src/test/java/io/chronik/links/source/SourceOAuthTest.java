@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.security.SecurityFeature;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.feature.Features;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,12 +19,10 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,22 +54,17 @@ class SourceOAuthTest {
     @Test
     void clientCredentialsAuthenticateOnceTheNodeAllowsTheTokenEndpoint() throws Exception {
         serveTokens();
-        List<Throwable> fatal = new ArrayList<>();
-        List<String> settings = List.of(
-                "log.dirs=" + directory,
+        TestCluster cluster = TestCluster.unstarted(
+                directory,
+                1,
                 "listeners=SASL_PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
                 "sasl.enabled.mechanisms=OAUTHBEARER",
                 "sasl.oauthbearer.jwks.endpoint.url=" + url + "/keys",
                 "sasl.oauthbearer.expected.issuer=test",
                 "sasl.oauthbearer.expected.audience=kafka");
-        try (Node node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE),
-                Features.of(List.of(new SecurityFeature())),
-                fatal::add,
-                UnaryOperator.identity())) {
+        try (cluster) {
+            cluster.start(1, Features.of(List.of(new SecurityFeature())));
+            Node node = cluster.node(1);
             assertThatThrownBy(() -> brokers(node, "right-secret")).hasMessageContaining(ALLOWED_URLS);
 
             System.setProperty(ALLOWED_URLS, url + "/token," + url + "/keys");
@@ -84,7 +75,6 @@ class SourceOAuthTest {
                     .hasMessageContaining("401")
                     .hasMessageNotContaining("wrong-secret");
         }
-        assertThat(fatal).isEmpty();
     }
 
     private int brokers(Node node, String secret) {

@@ -3,25 +3,18 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.host.startup.StartFailure;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.tls.TestCa;
 import io.chronik.tls.TestCa.Identity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -44,8 +37,6 @@ class EncryptedNodeTest {
     private static final int RECORDS = 60;
     private static final int RECORD_BYTES = 100_000;
 
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-
     @SuppressWarnings("NullAway.Init")
     private TestCa authority;
 
@@ -53,7 +44,7 @@ class EncryptedNodeTest {
     private Identity own;
 
     @SuppressWarnings("NullAway.Init")
-    private Node node;
+    private TestCluster cluster;
 
     @TempDir
     Path directory;
@@ -66,25 +57,18 @@ class EncryptedNodeTest {
 
     @AfterEach
     void close() {
-        if (node != null) node.close();
-        assertThat(fatal).isEmpty();
+        if (cluster != null) cluster.close();
     }
 
     private void start(String... settings) {
-        List<String> all = new ArrayList<>(List.of(
-                "log.dirs=" + directory.resolve("data"),
-                "listeners=SSL://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false"));
-        all.addAll(Arrays.asList(settings));
-        node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), all, StartFlags.NONE), fatal::add);
+        cluster = TestCluster.unstarted(
+                directory, 1, "log.dirs=" + directory.resolve("data"), "listeners=SSL://127.0.0.1:0");
+        cluster.set(settings).start();
     }
 
     private Map<String, Object> client() throws Exception {
         Map<String, Object> settings = new HashMap<>();
-        settings.put("bootstrap.servers", "localhost:" + node.ports().get("SSL"));
+        settings.put("bootstrap.servers", "localhost:" + cluster.node(1).ports().get("SSL"));
         settings.put("security.protocol", "SSL");
         settings.put("ssl.truststore.type", "PEM");
         settings.put("ssl.truststore.certificates", TestCa.pem(authority.certificate()));
@@ -187,7 +171,7 @@ class EncryptedNodeTest {
                 "ssl.keystore.location=" + own.writePem(directory.resolve("node.pem")));
 
         // When
-        int port = node.httpAddress().orElseThrow().port();
+        int port = cluster.node(1).httpAddress().orElseThrow().port();
         try (SSLSocket socket = authority.connect(port, null)) {
             socket.getOutputStream().write("GET /metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 

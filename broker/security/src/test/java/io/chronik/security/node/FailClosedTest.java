@@ -3,12 +3,8 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.host.startup.StartFailure;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.Feature;
@@ -19,7 +15,6 @@ import io.chronik.server.security.NodeSecurity;
 import io.chronik.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,17 +59,13 @@ class FailClosedTest {
     }
 
     private void start(List<Feature> features) {
-        List<String> settings = List.of(
-                "log.dirs=" + directory,
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off");
-        NodeConfig config =
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-        Node.start(config, Features.of(features), _ -> {}, handler -> {
+        TestCluster.unstarted(directory, 1)
+                .features(() -> Features.of(features))
+                .aroundRequests(handler -> {
                     servedClients.set(true);
                     return handler;
                 })
+                .start()
                 .close();
     }
 }

@@ -3,14 +3,11 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
+import io.chronik.base.Lazy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.TestPorts;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,10 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -39,20 +32,15 @@ import org.junit.jupiter.api.io.TempDir;
 class MovedClusterTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private final List<Node> running = new ArrayList<>();
-
     @TempDir
     Path directory;
 
+    private final Lazy<TestCluster> cluster =
+            new Lazy<>(() -> TestCluster.unstarted(directory, 3, "controlled.shutdown.enable=false"));
+
     @AfterEach
-    void stop() {
-        List<Thread> stopping = running.stream()
-                .map(node -> Thread.ofPlatform().start(node::close))
-                .toList();
-        running.clear();
-        await().atMost(SOON).until(() -> stopping.stream().noneMatch(Thread::isAlive));
-        assertThat(fatal).isEmpty();
+    void close() {
+        cluster.close();
     }
 
     @Test
@@ -63,7 +51,7 @@ class MovedClusterTest {
         List<Integer> moved = ports.subList(3, 6);
         start(old, 1, 2, 3);
         createTopic("kept");
-        stop();
+        cluster.get().stop();
         List<ServerSocketChannel> original = new ArrayList<>();
         try {
             for (int port : old) original.add(listenAt(port));
@@ -71,7 +59,7 @@ class MovedClusterTest {
             // When: node 3 is not restored at first, so its old address stays in the metadata over a restart
             start(moved, 1, 2);
             awaitRecorded(moved, 1, 2);
-            stop();
+            cluster.get().stop();
             start(moved, 1, 2);
             start(moved, 3);
 
@@ -91,7 +79,7 @@ class MovedClusterTest {
         // Given
         List<Integer> old = TestPorts.reserve(3);
         start(old, 1, 2, 3);
-        stop();
+        cluster.get().stop();
 
         // When
         List<Integer> swapped = List.of(old.get(0), old.get(2), old.get(1));
@@ -105,29 +93,18 @@ class MovedClusterTest {
 
     /// Returns when all of `ids` serve.
     private void start(List<Integer> ports, int... ids) {
-        List<CompletableFuture<Node>> starting = IntStream.of(ids)
-                .mapToObj(id -> CompletableFuture.supplyAsync(
-                        () -> Node.start(config(id, ports), fatal::add),
-                        task -> Thread.ofPlatform().daemon().start(task)))
-                .toList();
-        for (CompletableFuture<Node> node : starting)
-            running.add(node.orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join());
-    }
-
-    private NodeConfig config(int id, List<Integer> ports) {
-        String list = IntStream.rangeClosed(1, ports.size())
+        String voters = IntStream.rangeClosed(1, ports.size())
                 .mapToObj(node -> node + "@127.0.0.1:" + ports.get(node - 1))
                 .collect(Collectors.joining(","));
-        List<String> settings = List.of(
-                "node.id=" + id,
-                "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
-                "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
-                "controlled.shutdown.enable=false",
-                "controller.quorum.voters=" + list);
-        return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
+        for (int id : ids) {
+            cluster.get()
+                    .set(
+                            id,
+                            "listeners=PLAINTEXT://127.0.0.1:{port}",
+                            "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
+                            "controller.quorum.voters=" + voters);
+        }
+        cluster.get().start(ids);
     }
 
     private void createTopic(String name) throws Exception {
@@ -136,7 +113,7 @@ class MovedClusterTest {
                                 .filter(NodeImage::mayLead)
                                 .count()
                         == 3);
-        String bootstrap = "127.0.0.1:" + running.getFirst().ports().get("PLAINTEXT");
+        String bootstrap = "127.0.0.1:" + cluster.get().node(1).ports().get("PLAINTEXT");
         try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap))) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 3))).all().get();
         }
@@ -162,7 +139,7 @@ class MovedClusterTest {
     }
 
     private ClusterImage image() {
-        return running.getFirst().context().image();
+        return cluster.get().node(1).context().image();
     }
 
     private static ServerSocketChannel listenAt(int port) throws IOException {

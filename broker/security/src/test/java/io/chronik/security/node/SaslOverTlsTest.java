@@ -3,10 +3,7 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.tls.TestCa;
 import io.chronik.tls.TestCa.Identity;
 import java.nio.file.Files;
@@ -14,8 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -38,24 +33,20 @@ class SaslOverTlsTest {
     @Test
     void plainAndScramWork() throws Exception {
         // Given
-        Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
         TestCa authority = new TestCa();
         Identity own = authority.issue("CN=node");
         Path keys = Files.writeString(directory.resolve("node.pem"), own.keyPem() + own.chainPem());
-        List<String> settings = List.of(
-                "log.dirs=" + directory.resolve("data"),
+        TestCluster cluster = new TestCluster(
+                directory,
+                1,
                 "listeners=SASL_SSL://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
                 "ssl.keystore.type=PEM",
                 "ssl.keystore.location=" + keys,
                 "listener.name.sasl_ssl.plain.sasl.jaas.config=" + PLAIN + " required user_admin=\"admin-secret\";");
-        try (Node node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE),
-                fatal::add)) {
+        try (cluster) {
             Map<String, Object> client = new HashMap<>();
-            client.put("bootstrap.servers", "localhost:" + node.ports().get("SASL_SSL"));
+            client.put(
+                    "bootstrap.servers", "localhost:" + cluster.node(1).ports().get("SASL_SSL"));
             client.put("security.protocol", "SASL_SSL");
             client.put("ssl.truststore.type", "PEM");
             client.put("ssl.truststore.certificates", TestCa.pem(authority.certificate()));
@@ -74,7 +65,6 @@ class SaslOverTlsTest {
                     .isInstanceOf(ExecutionException.class)
                     .hasCauseInstanceOf(SaslAuthenticationException.class);
         }
-        assertThat(fatal).isEmpty();
     }
 
     private static int nodesSeen(Map<String, Object> client) throws Exception {

@@ -3,27 +3,16 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.net.TestPorts;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.tls.TestCa;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -48,57 +37,24 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class SecuringTest {
     private static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
 
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private final List<Node> nodes = new ArrayList<>();
-    /// Of the internal listeners.
-    private final List<Integer> ports = new ArrayList<>();
-
     @TempDir
     Path directory;
 
+    @SuppressWarnings("NullAway.Init")
+    private TestCluster cluster;
+
     @AfterEach
     void close() {
-        nodes.parallelStream().forEach(Node::close);
-        assertThat(fatal).isEmpty();
+        cluster.close();
     }
 
-    private List<NodeConfig> configs(int count, String... more) {
-        ports.addAll(TestPorts.reserve(count));
-        String founders = IntStream.rangeClosed(1, count)
-                .mapToObj(node -> node + "@127.0.0.1:" + ports.get(node - 1))
-                .collect(Collectors.joining(","));
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(id -> new NodeConfigLoader(new KafkaConfigCatalog())
-                        .load(
-                                null,
-                                Map.of(),
-                                Stream.concat(
-                                                Stream.of(
-                                                        "node.id=" + id,
-                                                        "log.dirs=" + directory.resolve("node-" + id),
-                                                        "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
-                                                        "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
-                                                        "chronik.http.listener=off",
-                                                        "chronik.sentinel.enable=false",
-                                                        "controller.quorum.voters=" + founders),
-                                                Stream.of(more))
-                                        .toList(),
-                                StartFlags.NONE))
-                .toList();
-    }
-
-    private void start(List<NodeConfig> configs) {
-        List<CompletableFuture<Node>> starting = configs.stream()
-                .map(config -> CompletableFuture.supplyAsync(
-                        () -> Node.start(config, fatal::add),
-                        task -> Thread.ofPlatform().start(task)))
-                .toList();
-        for (CompletableFuture<Node> node : starting)
-            nodes.add(node.orTimeout(60, TimeUnit.SECONDS).join());
+    private void start(int count, String... more) {
+        cluster = TestCluster.unstarted(directory, count, more);
+        cluster.set("controller.quorum.voters=" + cluster.voters()).start();
     }
 
     private Map<String, Object> plain() {
-        String bootstrap = nodes.stream()
+        String bootstrap = cluster.nodes().stream()
                 .map(node -> "localhost:" + node.ports().get("PLAINTEXT"))
                 .collect(Collectors.joining(","));
         return new HashMap<>(
@@ -149,8 +105,7 @@ class SecuringTest {
     @Test
     void threeNodesGoFromOpenToTlsOnlyAndComeBackAfterARestart() throws Exception {
         // Given
-        List<NodeConfig> configs = configs(3);
-        start(configs);
+        start(3);
         TestCa authority = new TestCa();
         try (Admin admin = Admin.create(plain())) {
             admin.createTopics(
@@ -176,8 +131,8 @@ class SecuringTest {
         produce(encrypted(authority));
 
         // And a node finds the others again, that take nothing else
-        nodes.removeLast().close();
-        start(List.of(configs.getLast()));
+        cluster.stop(3);
+        cluster.start(3);
         produce(encrypted(authority));
     }
 
@@ -196,8 +151,7 @@ class SecuringTest {
     @Test
     void httpFollowsOnThePortThatItHas() throws Exception {
         // Given
-        List<NodeConfig> configs = configs(1, "chronik.http.listener=127.0.0.1:0");
-        start(configs);
+        start(1, "chronik.http.listener=127.0.0.1:0");
         TestCa authority = new TestCa();
         try (WebClient early = new WebClient(authority);
                 Admin admin = Admin.create(plain())) {
@@ -221,8 +175,8 @@ class SecuringTest {
         }
 
         // And after a restart, with another authority
-        nodes.removeLast().close();
-        start(configs);
+        cluster.stop(1);
+        cluster.start(1);
         assertThat(WebClient.statusOfNew("http", httpPort(), authority)).isEqualTo(400);
         TestCa next = new TestCa();
         try (Admin admin = Admin.create(encrypted(authority))) {
@@ -245,7 +199,7 @@ class SecuringTest {
     }
 
     private int httpPort() {
-        return nodes.getLast().httpAddress().orElseThrow().port();
+        return cluster.node(1).httpAddress().orElseThrow().port();
     }
 
     @Test
@@ -256,16 +210,16 @@ class SecuringTest {
         Path trusted = authority.writeStore(directory.resolve("trusted.p12"), "PKCS12", "secret");
 
         // When
-        start(configs(
+        start(
                 2,
                 "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL",
                 "listener.name.controller.ssl.keystore.location=" + keys,
                 "listener.name.controller.ssl.truststore.location=" + trusted,
-                "listener.name.controller.ssl.truststore.password=secret"));
+                "listener.name.controller.ssl.truststore.password=secret");
 
         // Then
         produce(plain());
-        int internal = ports.getFirst();
+        int internal = cluster.internalPort(1);
         try (SSLSocket stranger = new TestCa().connect(internal, null)) {
             assertThatThrownBy(stranger::startHandshake).hasMessageContaining("certif");
         }
@@ -273,7 +227,7 @@ class SecuringTest {
 
     @Test
     void nobodyIsShutOutByMistake() throws Exception {
-        start(configs(1));
+        start(1);
         try (Admin admin = Admin.create(plain())) {
             assertThatThrownBy(() -> set(admin, ALL_NODES, "chronik.security", "required"))
                     .hasMessageContaining("nodes [1] have no certificate and would be locked out");

@@ -7,14 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.api.HealthChecks;
 import io.chronik.host.config.ConfigProblem;
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.host.startup.StartFailure;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.RawClient;
 import io.chronik.security.SecurityFeature;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -25,10 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
@@ -50,16 +44,16 @@ class FeatureTest {
     Path directory;
 
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+    private final List<TestCluster> clusters = new ArrayList<>();
 
     @AfterEach
     void nothingWasFatal() {
-        assertThat(fatal).isEmpty();
+        clusters.forEach(TestCluster::close);
     }
 
     @Test
     void phasesRunInOrderAndAreUndoneInReverse() {
-        start(config(), probe("b"), probe("a")).close();
+        start(cluster(), probe("b"), probe("a")).close();
 
         assertThat(events)
                 .containsExactly(
@@ -80,7 +74,7 @@ class FeatureTest {
     @Test
     void aFailedStartUndoesWhatWasDoneAndReleasesTheDataDirectory() {
         // When
-        assertThatThrownBy(() -> start(config(), probe("a"), probe("b").failingIn("install"), probe("c")))
+        assertThatThrownBy(() -> start(cluster(), probe("a"), probe("b").failingIn("install"), probe("c")))
                 .isInstanceOf(StartFailure.class)
                 .hasMessage("b cannot install");
 
@@ -97,12 +91,12 @@ class FeatureTest {
                         "undo configure c",
                         "undo configure b",
                         "undo configure a");
-        start(config()).close();
+        start(cluster()).close();
     }
 
     @Test
     void aDisabledFeatureIsNeverCalled() {
-        start(config(ProbeFeature.SETTING + "=0"), probe("a")).close();
+        start(cluster(ProbeFeature.SETTING + "=0"), probe("a")).close();
 
         assertThat(events).isEmpty();
     }
@@ -111,7 +105,7 @@ class FeatureTest {
     void aNodeWithoutASecurityProviderDoesNotStart() {
         Features features = Features.of(List.of(probe("a")));
 
-        assertThatThrownBy(() -> Node.start(config(), features, fatal::add, UnaryOperator.identity()))
+        assertThatThrownBy(() -> cluster().start(1, features))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageContaining("exactly one security provider");
         assertThat(events).isEmpty();
@@ -120,7 +114,8 @@ class FeatureTest {
 
     @Test
     void aRequestIsAdvertisedAndItsFirstUseBuildsTheCoordinator() throws IOException {
-        try (Node node = start(config(ProbeFeature.SETTING + "=123"), probe("a").contributing());
+        try (Node node =
+                        start(cluster(ProbeFeature.SETTING + "=123"), probe("a").contributing());
                 RawClient client = connect(node)) {
             assertThat(client.ping().apiVersion(ApiKeys.ALTER_REPLICA_LOG_DIRS.id))
                     .isNotNull();
@@ -135,7 +130,7 @@ class FeatureTest {
 
         // After a restart, the existing topic is reason enough.
         events.clear();
-        try (var _ = start(config(), probe("a").contributing())) {
+        try (var _ = start(cluster(), probe("a").contributing())) {
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(events).contains("load 0"));
         }
@@ -143,8 +138,8 @@ class FeatureTest {
 
     @Test
     void aRequestThatTheAclsDenyNeverReachesItsHandler() throws IOException {
-        NodeConfig config = config("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        try (Node node = start(config, probe("a").contributing());
+        TestCluster secured = cluster("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        try (Node node = start(secured, probe("a").contributing());
                 RawClient client = connect(node)) {
             assertThat(new AlterReplicaLogDirsResponse(send(client)).errorCounts())
                     .containsOnlyKeys(Errors.CLUSTER_AUTHORIZATION_FAILED);
@@ -156,7 +151,7 @@ class FeatureTest {
     void routesMetricsSettingsAndHealthFindingsAreServed() throws Exception {
         ConfigResource self = new ConfigResource(ConfigResource.Type.BROKER, "1");
         try (Node node = start(
-                        config("chronik.http.listener=127.0.0.1:0"), probe("a").contributing());
+                        cluster("chronik.http.listener=127.0.0.1:0"), probe("a").contributing());
                 Admin admin = Admin.create(node.context().clientProperties())) {
             Config described = requireNonNull(
                     admin.describeConfigs(List.of(self)).all().get().get(self));
@@ -170,7 +165,7 @@ class FeatureTest {
 
     @Test
     void aFeaturesSettingIsValidated() {
-        assertThatThrownBy(() -> config(ProbeFeature.SETTING + "=-1"))
+        assertThatThrownBy(() -> start(cluster(ProbeFeature.SETTING + "=-1")))
                 .isInstanceOf(ConfigProblem.class)
                 .hasMessageContaining("must be at least 0");
     }
@@ -179,21 +174,16 @@ class FeatureTest {
         return new ProbeFeature(name, events);
     }
 
-    private NodeConfig config(String... more) {
-        List<String> settings = new ArrayList<>(List.of(
-                "log.dirs=" + directory.resolve("data"),
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:0"));
-        if (Stream.of(more).noneMatch(setting -> setting.startsWith("chronik.http.listener")))
-            settings.add("chronik.http.listener=off");
-        settings.addAll(List.of(more));
-        return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
+    private TestCluster cluster(String... settings) {
+        clusters.add(TestCluster.unstarted(directory, 1, settings));
+        return clusters.getLast();
     }
 
-    private Node start(NodeConfig config, Feature... features) {
+    private Node start(TestCluster cluster, Feature... features) {
         List<Feature> all = new ArrayList<>(List.of(features));
         all.add(new SecurityFeature());
-        return Node.start(config, Features.of(all), fatal::add, UnaryOperator.identity());
+        cluster.start(1, Features.of(all));
+        return cluster.node(1);
     }
 
     private static RawClient connect(Node node) throws IOException {

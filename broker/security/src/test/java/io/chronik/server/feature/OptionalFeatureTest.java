@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.host.config.ConfigProblem;
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.host.startup.StartFailure;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.RawClient;
 import io.chronik.security.SecurityFeature;
 import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -25,8 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -53,11 +48,11 @@ class OptionalFeatureTest {
     @TempDir
     Path directory;
 
-    private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+    private final List<TestCluster> clusters = new ArrayList<>();
 
     @AfterEach
     void nothingWasFatal() {
-        assertThat(fatal).isEmpty();
+        clusters.forEach(TestCluster::close);
     }
 
     @Test
@@ -148,13 +143,11 @@ class OptionalFeatureTest {
     private Node start(List<String> points, Runnable fault, String... more) {
         List<Feature> all = new ArrayList<>(List.of(new SecurityFeature()));
         for (String point : points) all.add(new FaultyFeature(point, tag(point), fault));
-        Features features = Features.of(all);
-        List<String> settings = new ArrayList<>(List.of(
-                "log.dirs=" + directory, "chronik.internal.listener=127.0.0.1:0", "chronik.http.listener=127.0.0.1:0"));
-        settings.addAll(more.length > 0 ? List.of(more) : List.of("listeners=PLAINTEXT://127.0.0.1:0"));
-        NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog(), features::checkSettings)
-                .load(null, Map.of(), settings, StartFlags.NONE);
-        return Node.start(config, features, fatal::add, UnaryOperator.identity());
+        TestCluster cluster =
+                TestCluster.unstarted(directory, 1, "log.dirs=" + directory, "chronik.http.listener=127.0.0.1:0");
+        clusters.add(cluster);
+        cluster.set(more).start(1, Features.of(all));
+        return cluster.node(1);
     }
 
     private static int tag(String point) {

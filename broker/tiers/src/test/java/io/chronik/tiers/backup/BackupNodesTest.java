@@ -1,6 +1,5 @@
 package io.chronik.tiers.backup;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,16 +7,12 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.net.TestPorts;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import io.chronik.tiers.TiersFeature;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.SampleImages;
@@ -26,16 +21,9 @@ import io.chronik.tiers.store.NodeStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -62,25 +50,21 @@ class BackupNodesTest {
     @TempDir
     private Path directory;
 
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private final Map<Integer, Node> nodes = new TreeMap<>();
+    @SuppressWarnings("NullAway.Init")
+    private TestCluster cluster;
 
     @AfterEach
     void stop() {
-        nodes.values().stream()
-                .map(node -> CompletableFuture.runAsync(node::close, Thread::startVirtualThread))
-                .toList()
-                .forEach(CompletableFuture::join);
-        assertThat(fatal).isEmpty();
+        if (cluster != null) cluster.close();
     }
 
     @Test
     void aBackupPassesAnOpenTransactionAndGoesOnAfterAFailover() {
         // Given
-        start(3, "chronik.storage.url=" + url(), "chronik.backup.enable=true");
+        cluster = new TestCluster(directory, 3, "chronik.storage.url=" + url(), "chronik.backup.enable=true");
         long requestedMs;
         int controller;
-        try (Admin admin = Admin.create(client(1));
+        try (Admin admin = Admin.create(cluster.properties(1));
                 KafkaProducer<String, String> producer = transactionalProducer()) {
             AdminResults.await(admin.createTopics(List.of(new NewTopic("orders", 3, (short) 3)))
                     .all());
@@ -89,7 +73,8 @@ class BackupNodesTest {
             producer.initTransactions();
             producer.beginTransaction();
             AdminResults.await(producer.send(new ProducerRecord<>("orders", 0, "k", "open")));
-            try (var plain = new KafkaProducer<>(client(1), new StringSerializer(), new StringSerializer())) {
+            try (var plain =
+                    new KafkaProducer<>(cluster.properties(1), new StringSerializer(), new StringSerializer())) {
                 AdminResults.await(plain.send(new ProducerRecord<>("orders", 0, "k", "behind the transaction")));
             }
 
@@ -104,9 +89,10 @@ class BackupNodesTest {
             awaitRecoveryPoint(other, System.currentTimeMillis());
             assertThat(endOffsetInBackup("orders")).isEqualTo(3);
         }
-        requireNonNull(nodes.remove(controller)).close();
-        int survivor = nodes.keySet().iterator().next();
-        try (var plain = new KafkaProducer<>(client(survivor), new StringSerializer(), new StringSerializer())) {
+        cluster.stop(controller);
+        int survivor = controller == 1 ? 2 : 1;
+        try (var plain =
+                new KafkaProducer<>(cluster.properties(survivor), new StringSerializer(), new StringSerializer())) {
             AdminResults.await(plain.send(new ProducerRecord<>("orders", 0, "k", "after the failover")));
         }
         awaitRecoveryPoint(survivor, System.currentTimeMillis());
@@ -119,7 +105,8 @@ class BackupNodesTest {
     @Test
     void theStatusNeedsDescribeAndABackupNeedsAlter() {
         // Given
-        start(
+        cluster = new TestCluster(
+                directory,
                 1,
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found=true");
@@ -127,7 +114,7 @@ class BackupNodesTest {
                 .hasMessageStartingWith("Backup is switched off");
 
         // When
-        try (Admin admin = Admin.create(client(1))) {
+        try (Admin admin = Admin.create(cluster.properties(1))) {
             AdminResults.await(admin.createAcls(List.of(new AclBinding(
                             new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
                             new AccessControlEntry(
@@ -177,21 +164,15 @@ class BackupNodesTest {
     }
 
     private BackupStatus send(int nodeId, BackupRequest request) {
-        try (ExtensionClient client = new ExtensionClient(client(nodeId))) {
+        try (ExtensionClient client = new ExtensionClient(cluster.properties(nodeId))) {
             return client.send(BackupRequest.extension(), request);
         }
     }
 
     private KafkaProducer<String, String> transactionalProducer() {
-        Map<String, Object> properties = client(1);
+        Map<String, Object> properties = cluster.properties(1);
         properties.put("transactional.id", "writer");
         return new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
-    }
-
-    private Map<String, Object> client(int nodeId) {
-        String address =
-                "127.0.0.1:" + requireNonNull(nodes.get(nodeId)).ports().get("PLAINTEXT");
-        return new HashMap<>(Map.of("bootstrap.servers", address, "retry.backoff.ms", 10));
     }
 
     private String url() {
@@ -204,33 +185,5 @@ class BackupNodesTest {
 
     private static ConditionFactory eventually() {
         return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50));
-    }
-
-    private void start(int count, String... more) {
-        List<Integer> ports = TestPorts.reserve(count);
-        String voters = IntStream.range(0, count)
-                .mapToObj(i -> (i + 1) + "@127.0.0.1:" + ports.get(i))
-                .collect(Collectors.joining(","));
-        Map<Integer, CompletableFuture<Node>> starting = new TreeMap<>();
-        for (int id = 1; id <= count; id++) {
-            List<String> settings = new ArrayList<>(List.of(
-                    "node.id=" + id,
-                    "log.dirs=" + directory.resolve("node-" + id),
-                    "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
-                    "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
-                    "chronik.http.listener=off",
-                    "chronik.sentinel.enable=false",
-                    "transaction.state.log.num.partitions=1"));
-            if (count > 1) settings.add("controller.quorum.voters=" + voters);
-            settings.addAll(List.of(more));
-            NodeConfig config =
-                    new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-            starting.put(
-                    id,
-                    CompletableFuture.supplyAsync(
-                            () -> Node.start(config, fatal::add),
-                            task -> Thread.ofPlatform().start(task)));
-        }
-        starting.forEach((id, node) -> nodes.put(id, node.join()));
     }
 }

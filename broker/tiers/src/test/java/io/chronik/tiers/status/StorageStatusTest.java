@@ -8,18 +8,12 @@ import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
 import io.chronik.admin.storage.StorageStatusRequest;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.net.TestPorts;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -43,22 +37,15 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two real nodes in the test's process. The first has a store and is the only voter; the second lacks the setting.
 /// Requests go to the second, so that the local figures come from a peer.
 class StorageStatusTest {
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
 
     @Test
     void theStatusCoversAllNodesAndOnlyWhatTheCallerMaySee(@TempDir Path directory) {
-        List<Integer> ports = TestPorts.reserve(2);
-        try (Node first = start(
-                        directory,
-                        1,
-                        ports,
-                        "chronik.storage.url=" + directory.resolve("store").toUri());
-                Node second = start(directory, 2, ports, "num.partitions=1");
-                Admin admin = Admin.create(first.context().clientProperties());
-                var client = new ExtensionClient(Map.of("bootstrap.servers", bootstrap(second)))) {
+        try (TestCluster cluster = start(directory);
+                Admin admin = Admin.create(cluster.context(1).clientProperties());
+                var client = new ExtensionClient(Map.of("bootstrap.servers", cluster.address(2)))) {
             Function<Optional<String>, StorageStatus> status =
                     topic -> client.send(StorageStatusRequest.extension(), new StorageStatusRequest(topic));
-            assertThat(second.context().node().health().findings()).isEmpty();
+            assertThat(cluster.context(2).node().health().findings()).isEmpty();
 
             // When
             var onFirst = Map.of(0, List.of(1));
@@ -69,7 +56,7 @@ class StorageStatusTest {
                             new NewTopic("plain", onFirst)))
                     .all());
             try (var producer = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", bootstrap(first), "enable.idempotence", false),
+                    Map.of("bootstrap.servers", cluster.address(1), "enable.idempotence", false),
                     new StringSerializer(),
                     new StringSerializer())) {
                 AdminResults.await(producer.send(new ProducerRecord<>("orders", "v".repeat(1_000))));
@@ -85,7 +72,7 @@ class StorageStatusTest {
             StorageStatus all = status.apply(Optional.empty());
             assertThat(all.topics()).extracting(TopicStorage::topic).containsExactly("orders", "secret");
             assertThat(all.warnings()).singleElement().asString().contains("node 2: ", "has no chronik.storage.url");
-            assertThat(second.context().node().health().findings()).hasSize(1);
+            assertThat(cluster.context(2).node().health().findings()).hasSize(1);
 
             deny(admin, ResourceType.TOPIC, "secret");
             eventually(() -> assertThat(status.apply(Optional.empty()).topics())
@@ -97,33 +84,25 @@ class StorageStatusTest {
             eventually(() -> assertThatThrownBy(() -> status.apply(Optional.empty()))
                     .hasCauseInstanceOf(ClusterAuthorizationException.class));
         }
-        assertThat(fatal).isEmpty();
     }
 
-    private Node start(Path directory, int id, List<Integer> ports, String setting) {
-        List<String> settings = List.of(
-                setting,
-                "node.id=" + id,
-                "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:" + TestPorts.reserve(),
-                "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
-                (id == 1 ? "controller.quorum.voters=1@" : "controller.quorum.bootstrap.servers=") + "127.0.0.1:"
-                        + ports.getFirst(),
+    private static TestCluster start(Path directory) {
+        TestCluster cluster = TestCluster.unstarted(
+                directory,
+                2,
                 "broker.session.timeout.ms=30000",
                 "controller.quorum.fetch.timeout.ms=15000",
                 "chronik.http.listener=127.0.0.1:0",
-                "chronik.sentinel.enable=false",
                 "chronik.balancer.enable=false",
                 "chronik.storage.upload.interval.ms=100",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found=true");
-        return Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE),
-                fatal::add);
-    }
-
-    private static String bootstrap(Node node) {
-        return "127.0.0.1:" + node.ports().values().iterator().next();
+        cluster.set(
+                1,
+                "controller.quorum.voters=1@" + cluster.internalAddress(1),
+                "chronik.storage.url=" + directory.resolve("store").toUri());
+        cluster.set(2, "controller.quorum.bootstrap.servers=" + cluster.internalAddress(1));
+        return cluster.start(1).start(2);
     }
 
     private static void deny(Admin admin, ResourceType type, String name) {

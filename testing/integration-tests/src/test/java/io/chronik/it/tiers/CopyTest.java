@@ -6,18 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.admin.deadletter.DeadLetter;
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
-import io.chronik.it.node.Ports;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.server.TestCluster;
 import io.chronik.server.extension.ControllerDecision;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -29,8 +25,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -59,10 +53,15 @@ class CopyTest {
     private static final int PARTITIONS = Soak.NIGHTLY ? 1_000 : 100;
 
     private final Path directory = TempDirs.create("chronik-it-copy");
-    private final int port = Ports.free(2);
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private io.chronik.server.Node node = start();
-    private final Node address = new Address(port);
+    private final TestCluster cluster = new TestCluster(
+            directory,
+            1,
+            "log.retention.check.interval.ms=100",
+            "remote.log.manager.task.interval.ms=100",
+            "chronik.storage.url=" + directory.resolve("store").toUri(),
+            "chronik.storage.disk.percent=100",
+            "chronik.storage.upload.interval.ms=100");
+    private final Node address = new Address(cluster.port(1));
     private final Admin admin = Clients.admin(address);
 
     private record Address(int port) implements Node {
@@ -72,29 +71,11 @@ class CopyTest {
         }
     }
 
-    private io.chronik.server.Node start() {
-        List<String> settings = List.of(
-                "log.dirs=" + directory.resolve("data"),
-                "listeners=PLAINTEXT://127.0.0.1:" + port,
-                "chronik.internal.listener=127.0.0.1:" + (port + 1),
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
-                "log.retention.check.interval.ms=100",
-                "remote.log.manager.task.interval.ms=100",
-                "chronik.storage.url=" + directory.resolve("store").toUri(),
-                "chronik.storage.disk.percent=100",
-                "chronik.storage.upload.interval.ms=100");
-        NodeConfig config =
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-        return io.chronik.server.Node.start(config, fatal::add);
-    }
-
     @AfterAll
     void stop() {
         admin.close(Duration.ZERO);
-        node.close();
+        cluster.close();
         TempDirs.delete(directory);
-        assertThat(fatal).isEmpty();
     }
 
     @Test
@@ -104,8 +85,8 @@ class CopyTest {
         var deleted = get(requireNonNull(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(4)))
                 .lowWatermarks()
                 .get(partition)));
-        node.close();
-        node = start();
+        cluster.stop(1);
+        cluster.start(1);
 
         assertThat(deleted.lowWatermark()).isEqualTo(4);
         assertThat(offsets(partition)).containsExactly(4L, 5L, 6L, 7L, 8L, 9L);
@@ -150,7 +131,7 @@ class CopyTest {
         alter(allNodes, Map.of("chronik.storage.disk.percent", "1"));
         eventually(() -> assertThat(offset(plain, OffsetSpec.earliestLocal())).isEqualTo(10));
         eventually(() -> assertThat(
-                        node.context().cluster().replicas().holds().report().stops())
+                        cluster.context(1).cluster().replicas().holds().report().stops())
                 .isNotEmpty());
 
         // Then
@@ -166,7 +147,8 @@ class CopyTest {
     /// A new cluster has the newest version, and no request lowers it.
     private void setMetadataVersion(short version) {
         var change = new Command.SetFeature(MetadataVersions.FEATURE, version);
-        get(ControllerDecision.here(node.context().cluster().metadata(), _ -> new Decision<>(List.of(change), true)));
+        get(ControllerDecision.here(
+                cluster.context(1).cluster().metadata(), _ -> new Decision<>(List.of(change), true)));
     }
 
     @Test

@@ -7,14 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.record.LeaderClient;
-import io.chronik.host.config.NodeConfig;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
-import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
-import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.TestCluster;
 import io.chronik.tiers.format.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,13 +20,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -69,15 +61,19 @@ class RemoteReadTest {
     private static final String RATE = "remote.log.manager.fetch.max.bytes.per.second";
 
     private final Path directory = TempDirs.create("chronik-it-remote-read");
-    private final int firstPort = Ports.free(4);
-    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-    private final List<io.chronik.server.Node> nodes = Stream.of(1, 2)
-            .map(id -> CompletableFuture.supplyAsync(() -> start(id), Thread.ofPlatform()::start))
-            .toList()
-            .stream()
-            .map(CompletableFuture::join)
-            .toList();
-    private final Node leader = new Address(firstPort);
+    private final TestCluster cluster = TestCluster.unstarted(
+                    directory,
+                    2,
+                    "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector",
+                    "share.coordinator.state.topic.num.partitions=1",
+                    "log.retention.check.interval.ms=100",
+                    "chronik.storage.url=" + directory.resolve("store").toUri(),
+                    "chronik.storage.upload.interval.ms=100",
+                    "chronik.storage.cache.bytes=1048576")
+            .set(1, "broker.rack=rack-1")
+            .set(2, "broker.rack=rack-2")
+            .start();
+    private final Node leader = new Address(cluster.port(1));
     private final Admin admin = Clients.admin(leader);
     private final long startMs = System.currentTimeMillis() - 600_000;
 
@@ -88,37 +84,11 @@ class RemoteReadTest {
         }
     }
 
-    private io.chronik.server.Node start(int id) {
-        List<String> settings = List.of(
-                "node.id=" + id,
-                "broker.rack=rack-" + id,
-                "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector",
-                "log.dirs=" + directory.resolve("node-" + id),
-                "listeners=PLAINTEXT://127.0.0.1:" + (firstPort + id - 1),
-                "chronik.internal.listener=127.0.0.1:" + (firstPort + id + 1),
-                "controller.quorum.voters=1@127.0.0.1:" + (firstPort + 2) + ",2@127.0.0.1:" + (firstPort + 3),
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false",
-                "offsets.topic.num.partitions=1",
-                "transaction.state.log.num.partitions=1",
-                "share.coordinator.state.topic.num.partitions=1",
-                "log.retention.check.interval.ms=100",
-                "chronik.storage.url=" + directory.resolve("store").toUri(),
-                "chronik.storage.upload.interval.ms=100",
-                "chronik.storage.cache.bytes=1048576");
-        NodeConfig config =
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
-        return io.chronik.server.Node.start(config, fatal::add);
-    }
-
     @AfterAll
-    void stop() throws InterruptedException {
+    void stop() {
         admin.close(Duration.ZERO);
-        for (Thread closing : nodes.stream()
-                .map(node -> Thread.ofPlatform().start(node::close))
-                .toList()) closing.join();
+        cluster.close();
         TempDirs.delete(directory);
-        assertThat(fatal).isEmpty();
     }
 
     @Test

@@ -3,10 +3,8 @@ package io.chronik.cli.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
-import io.chronik.host.config.loader.NodeConfigLoader;
-import io.chronik.host.config.loader.StartFlags;
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.Node;
+import io.chronik.server.TestCluster;
+import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,9 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
@@ -37,13 +32,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class WrongProtocolTest {
     private static final Duration LIFE = Duration.ofDays(1);
-    private static final Queue<Throwable> FATAL = new ConcurrentLinkedQueue<>();
 
     @TempDir
     static Path directory;
 
     @SuppressWarnings("NullAway.Init")
-    private static Node node;
+    private static TestCluster cluster;
 
     @SuppressWarnings("NullAway.Init")
     private static CertificateAuthority authority;
@@ -54,26 +48,20 @@ class WrongProtocolTest {
         KeyPair keys = CertificateSigner.newKeys();
         var chain = authority.sign(
                 new NodeCertificateRequest(keys.getPublic(), List.of()), 1, List.of("127.0.0.1"), Instant.now(), LIFE);
-        List<String> settings = List.of(
-                "log.dirs=" + directory.resolve("data"),
+        cluster = new TestCluster(
+                directory,
+                1,
                 "listeners=PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0,"
                         + "SASL_SSL://127.0.0.1:0,MUTUAL://127.0.0.1:0",
                 "listener.security.protocol.map=MUTUAL:SSL",
                 "listener.name.mutual.ssl.client.auth=required",
                 "ssl.keystore.location=" + write("node.pem", Pems.text(keys.getPrivate(), chain)),
-                "ssl.truststore.location=" + write("ca.pem", Pems.text(authority.trusted())),
-                "chronik.internal.listener=127.0.0.1:0",
-                "chronik.http.listener=off",
-                "chronik.sentinel.enable=false");
-        node = Node.start(
-                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE),
-                FATAL::add);
+                "ssl.truststore.location=" + write("ca.pem", Pem.text(authority.trusted())));
     }
 
     @AfterAll
     static void stop() {
-        node.close();
-        assertThat(FATAL).isEmpty();
+        cluster.close();
     }
 
     private static Path write(String name, String text) throws IOException {
@@ -86,7 +74,7 @@ class WrongProtocolTest {
         properties.add("security.protocol=" + protocol);
         properties.addAll(List.of("ssl.truststore.type=PEM", "ssl.truststore.location=" + directory.resolve("ca.pem")));
         List<String> args = new ArrayList<>(List.of("topic", "list", "--timeout", "600"));
-        args.addAll(List.of("-b", "127.0.0.1:" + node.ports().get(listener)));
+        args.addAll(List.of("-b", "127.0.0.1:" + cluster.node(1).ports().get(listener)));
         for (String property : properties) args.addAll(List.of("-X", property));
         StringWriter err = new StringWriter();
         int exitCode = Chronik.commandLine("topic")
@@ -109,7 +97,7 @@ class WrongProtocolTest {
         """)
     void theMismatchIsNamed(String listener, String protocol, String message) {
         assertThat(complaint(listener, protocol))
-                .contains(message, "127.0.0.1:" + node.ports().get(listener));
+                .contains(message, "127.0.0.1:" + cluster.node(1).ports().get(listener));
     }
 
     @Test
@@ -128,7 +116,7 @@ class WrongProtocolTest {
         try (PemWriter writer = new PemWriter(key)) {
             writer.writeObject(new PemObject("EC PRIVATE KEY", sec1.getEncoded()));
         }
-        Path file = write("ann.pem", Pems.text(ann.chain()) + key);
+        Path file = write("ann.pem", Pem.text(ann.chain()) + key);
 
         // Then
         assertThat(complaint("MUTUAL", "SSL", "ssl.keystore.type=PEM", "ssl.keystore.location=" + file))
