@@ -5,7 +5,6 @@ import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogState;
-import io.chronik.log.read.LogView;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;

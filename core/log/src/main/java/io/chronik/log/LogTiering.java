@@ -5,7 +5,6 @@ import io.chronik.log.batch.AppendDecision;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
-import io.chronik.log.cleaner.LocalRetention;
 import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.LogFailure;

@@ -1,10 +1,6 @@
 package io.chronik.replication;
 
 import io.chronik.base.Lane;
-import io.chronik.log.DamageRepair;
-import io.chronik.log.LogCompaction;
-import io.chronik.log.LogMirror;
-import io.chronik.log.LogTiering;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.BatchHeader;

@@ -88,7 +88,7 @@ final class QueueRedrive extends ClientCommand {
             if (limit < 1) throw new Failure("--limit must be at least 1");
             filter = filterOptions.filter(Instant.now());
         } catch (Failure invalid) {
-            throw usage(invalid.getMessage());
+            throw usage(String.valueOf(invalid.getMessage()));
         }
     }
 
