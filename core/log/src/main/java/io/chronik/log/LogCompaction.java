@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.CompactionPolicy;
 import io.chronik.log.cleaner.CompactionSwap;
@@ -116,15 +117,17 @@ public final class LogCompaction {
     }
 
     private long replace(List<Segment> sources, CompactionSwap swap) throws IOException {
+        Optional<LogCheckpoint> confirmation = log.confirmation();
         log.beforeSwap();
         List<Path> old = log.segments.replace(sources, swap);
         cleanEndOffset = swap.cleanEndOffset();
         log.publish();
         // Writes a checkpoint with the new segments before it deletes the swap file.
+        long durableEnd = confirmation.isPresent() ? log.extent.end() : swap.sourcesEndOffset();
         swap.finish(
                 log.context.files(),
-                Optional.empty(),
-                Optional.of(log.extent.epochs().before(swap.sourcesEndOffset())));
+                confirmation,
+                Optional.of(log.extent.epochs().before(durableEnd)));
         log.checkpoints.onSwapped(swap.sourcesEndOffset());
         log.segments.deleteReplaced(sources, old);
         long saved = LogSegments.sizeOf(sources) - swap.sizeBytes();

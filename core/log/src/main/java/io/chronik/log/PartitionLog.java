@@ -81,7 +81,8 @@ public interface PartitionLog extends AutoCloseable {
 
     LogStart start();
 
-    /// If the log is durable and its last batch follows a gap, writes a checkpoint that confirms the gap. Blocks then.
+    /// If the last batch follows a gap, makes it durable with a checkpoint that confirms the gap, and blocks for that.
+    /// After a failure, the next call tries again.
     void confirmEnd();
 
     /// Advances and confirms the log start offset. It never moves back, and is durable when this

@@ -11,6 +11,7 @@ import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
+import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.config.LogSettings;
@@ -74,7 +75,10 @@ final class SegmentedLog implements PartitionLog {
     private final Consumer<PartitionLog> onClosed;
     private final Supplier<LogState> latest;
     private LogSettings settings;
+    /// Whether the last batch may follow a gap, and whether [#confirmEnd] has succeeded since.
     private boolean endsAfterGap;
+
+    private boolean isEndConfirmed;
     private long writtenBytes;
     private long lastAppendMs;
     private TimeOrder timeOrder = TimeOrder.UNKNOWN;
@@ -295,6 +299,7 @@ final class SegmentedLog implements PartitionLog {
         if (times != null)
             timeOrder = timeOrder.with(
                     new TimeOrder.Zone(baseOffset, extent.end(), batches.remaining(), times), extent.start());
+        isEndConfirmed = false;
         writtenBytes += batches.remaining();
         lastAppendMs = nowMs;
         publish();
@@ -381,14 +386,20 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void confirmEnd() {
-        if (!endsAfterGap || failed != null || synced.endOffset() < extent.end()) return;
-        endsAfterGap = false;
-        checkpoints.writeNow(image());
+        if (!endsAfterGap || isEndConfirmed || failed != null) return;
         try {
+            makeDurable();
+            if (!checkpoints.writeNow(image())) return;
             context.directory().sync();
-        } catch (IOException e) {
+            isEndConfirmed = true;
+        } catch (IOException | LogFailure e) {
             context.services().reportFsyncFailure(e);
         }
+    }
+
+    /// The checkpoint that a compaction must carry over, because it confirms the last batch.
+    Optional<LogCheckpoint> confirmation() {
+        return isEndConfirmed ? Optional.of(image().checkpoint()) : Optional.empty();
     }
 
     // ---- Truncation ----
@@ -452,6 +463,8 @@ final class SegmentedLog implements PartitionLog {
 
     private void afterTruncation() throws IOException {
         timeOrder = timeOrder.truncatedTo(extent.end());
+        endsAfterGap = settings.compaction().enabled();
+        isEndConfirmed = false;
         context.damage().forgetFrom(extent.end());
         synced.onTruncated(extent.end());
         compaction.onTruncated(extent.end());
@@ -481,6 +494,8 @@ final class SegmentedLog implements PartitionLog {
             throw broken("emptying " + id() + " failed", e);
         }
         extent.restartAt(start);
+        endsAfterGap = false;
+        isEndConfirmed = false;
         synced.restartAt(offset);
         compaction.restartAt(offset);
         producers.clear();

@@ -86,11 +86,12 @@ public final class CheckpointSchedule {
         writer.writeLater(generation, due);
     }
 
-    /// Writes `image`, which must be durable, on the caller's thread.
-    public void writeNow(Image image) {
+    /// Writes `image`, which must be durable, on the caller's thread. Returns whether that succeeded.
+    public boolean writeNow(Image image) {
+        if (!writer.writeNow(generation, image)) return false;
         pending = null;
         recoveryPoint = image.checkpoint().recoveryPoint();
-        writer.writeNow(generation, image);
+        return true;
     }
 
     /// Durably deletes the log's checkpoints, so that recovery cannot trust them after the truncation.

@@ -76,8 +76,10 @@ public final class CheckpointWriter {
         background.execute(() -> writeNow(generation, image));
     }
 
-    synchronized void writeNow(long generation, Image image) {
+    /// Returns whether the written recovery point is now that of `image`.
+    synchronized boolean writeNow(long generation, Image image) {
         if (generation >= validGeneration) write(image, Sync.BEFORE_RENAME);
+        return writtenPoint == image.checkpoint.recoveryPoint();
     }
 
     /// Records the final state of a closed log: in [ClosedLogs] if it fits there, otherwise in the log's own files.

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Damages one of two equal logs, and repairs it from the other.
 class SegmentRepairTest {
@@ -606,6 +607,51 @@ class SegmentRepairTest {
             // Then
             assertThat(own.log.view().damagedFromOffset()).isEqualTo(isConfirmed ? Long.MAX_VALUE : 2);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compaction", "truncation", "failed write", "page cache"})
+    void aConfirmedGapStaysConfirmed(String event) throws IOException {
+        // Given
+        SimulatedDisk disk = new SimulatedDisk();
+        TestLogs logs = new TestLogs(disk, Path.of("/data"));
+        PartitionLog log = logs.open(
+                event.equals("page cache") ? COMPACTED.withDurability(LogSettings.Durability.PAGE_CACHE) : COMPACTED);
+        for (int i = 0; i < 40; i++) copy(log, i, 2L * i);
+        copy(log, 40, 100);
+        if (event.equals("truncation")) copy(log, 41, 102);
+        if (!event.equals("page cache")) TestLogs.sync(log);
+        if (event.equals("failed write")) {
+            disk.faults((operation, _) -> {
+                if (operation == SimulatedDisk.Operation.RENAME) throw new IOException("No space left on device");
+            });
+        }
+        log.confirmEnd();
+        disk.faults(SimulatedDisk.Faults.NONE);
+
+        // When
+        if (event.equals("compaction")) {
+            Compaction compaction =
+                    log.compaction().prepare(102, Long.MAX_VALUE, NOW_MS).orElseThrow();
+            compaction.run();
+            log.compaction().complete(compaction);
+        } else {
+            log.truncateTo(102);
+            log.confirmEnd();
+        }
+        disk.powerCut(new Random(1));
+        PartitionLog recovered = logs.open(COMPACTED);
+        recovered.repair().doubtUnconfirmedEnd();
+
+        // Then
+        assertThat(recovered.view().damage()).isEmpty();
+        assertThat(recovered.view().endOffset()).isEqualTo(102);
+    }
+
+    private static void copy(PartitionLog follower, int number, long offset) {
+        MemoryRecords records = batch(number);
+        BatchHeader.assign(records.buffer(), offset, 5);
+        assertThat(follower.appendAsFollower(records, NOW_MS)).isInstanceOf(PartitionLog.FollowerAppend.Appended.class);
     }
 
     @Test
