@@ -29,6 +29,16 @@ public final class LogRetention {
         return new ExpiredRecords(log.view().from(fromOffset), log.settings(), lags, nowMs).endOffset(toOffset);
     }
 
+    /// Whether a replica that has compacted less may exceed `retention.bytes` from `offset` on, although this one
+    /// does not.
+    public boolean mayBeLargerElsewhere(long offset) {
+        LogSettings settings = log.settings();
+        return settings.retention().enabled()
+                && settings.retention().bytes() >= 0
+                && settings.compaction().enabled()
+                && offset < log.compaction().cleanEndOffset();
+    }
+
     /// How far [#deleteOldSegments] would delete at most. Changes nothing.
     public RetentionReach reach(long highWatermark, long nowMs) {
         return policy().reach(log.segments.all(), log.extent.start(), log.belowUnseen(highWatermark), nowMs);

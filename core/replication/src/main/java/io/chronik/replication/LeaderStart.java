@@ -74,7 +74,7 @@ final class LeaderStart {
             isDisputed = false;
             return true;
         }
-        if (nowMs >= nextCheckMs) onDoubt(nowMs);
+        if (nowMs >= nextCheckMs) onDoubt(offset, nowMs);
         return false;
     }
 
@@ -87,8 +87,10 @@ final class LeaderStart {
         }
     }
 
-    private void onDoubt(long nowMs) {
+    private void onDoubt(long offset, long nowMs) {
         nextCheckMs = nowMs + patienceMs / CHECKS_UNTIL_DISPUTE;
+        // The leader may be right, so the records are kept without a dispute.
+        if (replica.log.retention().mayBeLargerElsewhere(offset)) return;
         doubtedMs = Math.min(doubtedMs, nowMs);
         if (isDisputed || nowMs - doubtedMs < patienceMs) return;
         isDisputed = true;

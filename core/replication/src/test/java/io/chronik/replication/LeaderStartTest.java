@@ -3,13 +3,16 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,36 @@ class LeaderStartTest extends OneReplica {
         hear(new LogStart(2, 0));
 
         assertThat(partition.view().localStart()).isEqualTo(LogStart.confirmed(expected));
+    }
+
+    @Test
+    void aFollowerThatHasCompactedKeepsWhatItsLargerLeaderDeletesAndDoesNotDisputeIt() {
+        // Given
+        LogSettings settings = TestSettings.compacted(80).withRetention(new RetentionSettings(true, -1, 1 << 20));
+        PartitionLog log = openLog(settings);
+        Partition follower = open(log, 1);
+        follower.assign(led(SELF, 1, 1, SELF));
+        for (String key : List.of("a", "b", "c", "d")) {
+            MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, Batches.record(900, key, "v"));
+            follower.append(batch, Acks.ALL, TIMEOUT_MS, answers::add);
+        }
+        syncer.runRound();
+        Compaction compaction =
+                log.compaction().prepare(4, Long.MAX_VALUE, 1_000).orElseThrow();
+        compaction.run();
+        log.compaction().complete(compaction);
+        follower.assign(led(OTHER, 2, 2, SELF, OTHER));
+
+        // When
+        for (int i = 0; i < 2; i++) {
+            follower.onFetched(
+                    new FetchResult.Records(peers.lastPoint().fetchId(), MemoryRecords.EMPTY, 4, new LogStart(2, 0)));
+            lane.advance(MAX_LAG_MS);
+        }
+
+        // Then
+        assertThat(follower.view().startOffset()).isZero();
+        assertThat(follower.view().dispute()).isEmpty();
     }
 
     @Test

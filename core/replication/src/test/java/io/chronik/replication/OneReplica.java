@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.ManualSyncer;
 import io.chronik.log.OneThread;
+import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -39,10 +40,16 @@ abstract class OneReplica {
                 () -> 1);
     }
 
+    final PartitionLog openLog(LogSettings settings) {
+        return store.openOrCreate(new TopicIdPartition(Uuid.randomUuid(), 0, "topic"), settings, 0);
+    }
+
     final Partition open(LogSettings settings, int minInSync) {
-        var id = new TopicIdPartition(Uuid.randomUuid(), 0, "topic");
-        var log = store.openOrCreate(id, settings, 0);
-        return new Partition(id, SELF, lane, () -> 1_000, log, syncer, peers, minInSync, MAX_LAG_MS, 0);
+        return open(openLog(settings), minInSync);
+    }
+
+    final Partition open(PartitionLog log, int minInSync) {
+        return new Partition(log.id(), SELF, lane, () -> 1_000, log, syncer, peers, minInSync, MAX_LAG_MS, 0);
     }
 
     static Assignment led(int leader, int epoch, int partitionEpoch, Integer... isr) {

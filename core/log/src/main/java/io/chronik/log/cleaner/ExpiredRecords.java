@@ -37,9 +37,7 @@ public record ExpiredRecords(LogView log, LogSettings settings, boolean lags, lo
     private long bySize(long limitOffset) {
         long low = Math.min(log.startOffset(), limitOffset);
         if (settings.retention().bytes() < 0) return low;
-        // Where this replica has compacted, another one may still be larger.
-        boolean knowsSize = !lags && (!settings.compaction().enabled() || limitOffset >= log.cleanEndOffset());
-        if (!knowsSize || keepsEnough(limitOffset)) return limitOffset;
+        if (lags || keepsEnough(limitOffset)) return limitOffset;
         if (!keepsEnough(low)) return low;
         for (long high = limitOffset; high - low > 1; ) {
             long middle = (low + high) >>> 1;
