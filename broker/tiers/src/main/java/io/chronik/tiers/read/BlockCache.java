@@ -395,9 +395,10 @@ final class BlockCache {
         long endOffset = part.number == Part.INDEX
                 ? part.owner.segment.endOffset()
                 : part.block().endOffset();
+        boolean isDamage = problems.isConfirmedDamage(key, part.number, failure);
         deferred.add(() -> problems.onFailed(part.owner.partition, key, part.number, endOffset, failure));
         after(settings.retryMs(), () -> forget(part));
-        if (!problems.isConfirmedDamage(key, part.number, failure)) return;
+        if (!isDamage) return;
         part.damage = ReadProblems.messageOf(failure);
         wake(part);
     }

@@ -47,9 +47,11 @@ final class ReadProblems {
     /// Whether readers are to be told of `failure`. A wrong checksum may come from the transfer, so it must repeat.
     synchronized boolean isConfirmedDamage(String key, int part, Throwable failure) {
         if (!isDamage(failure)) return false;
-        return StoreFailure.in(failure).orElseThrow().kind() == StoreFailure.Kind.NO_SUCH_OBJECT
-                || entries.containsKey(new Place(key, part))
-                || entries.size() >= MAX_COUNT;
+        if (StoreFailure.in(failure).orElseThrow().kind() == StoreFailure.Kind.NO_SUCH_OBJECT) return true;
+        Entry earlier = entries.get(new Place(key, part));
+        if (earlier != null) return earlier.problem.damaged();
+        // With so much damage, the earlier failure may have been forgotten.
+        return entries.size() >= MAX_COUNT && entries.values().stream().allMatch(each -> each.problem.damaged());
     }
 
     static String messageOf(Throwable failure) {
