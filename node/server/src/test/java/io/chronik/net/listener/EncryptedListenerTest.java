@@ -57,7 +57,7 @@ class EncryptedListenerTest {
 
     private final BlockingQueue<ClientConnection> asked = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.server");
+    private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik");
     private final Map<String, String> set = new HashMap<>();
     private long frameMs = 10_000;
 
