@@ -2,6 +2,7 @@ package io.chronik.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.Service;
 import io.chronik.base.MemoryKind;
 import io.chronik.host.config.ClusterConfig;
 import io.chronik.host.config.NodeConfig;
@@ -12,6 +13,7 @@ import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.tls.NodeTls;
 import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -65,10 +67,13 @@ class HonouredSettingsAreReadTest {
                 NodeConfig.class,
                 PeerNetwork.class,
                 HttpServer.class,
+                NodeTls.class,
+                Service.class,
                 MetadataService.class,
                 PartitionRegistry.class,
                 Feature.class));
         ServiceLoader.load(Feature.class).forEach(feature -> ofModules.add(feature.getClass()));
+        ServiceLoader.load(Service.class).forEach(service -> ofModules.add(service.getClass()));
         for (Class<?> ofModule : ofModules) {
             Path module = Path.of(
                     ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
