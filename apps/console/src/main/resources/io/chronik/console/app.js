@@ -18,10 +18,10 @@ const { div, h1, header, main, span } = tags;
 //   order   its position in the navigation
 //   list    the view at #/PATH
 //   detail  optionally, the view at #/PATH/NAME and #/PATH/NAME/TAB
-// A page without a path has no entry in the navigation. Any page can add to that of a topic:
+// A page without a list has no entry in the navigation. Any page can add to that of a topic:
 //   topicTab   a tab, as { path, title, view }
 //   topicLink  a function from the topic's name to a link beside it
-const SECTIONS = pages.filter((each) => each.path).toSorted((one, other) => one.order - other.order);
+const SECTIONS = pages.filter((each) => each.list).toSorted((one, other) => one.order - other.order);
 const GROUPS = [...new Set(SECTIONS.map((each) => each.group))];
 const DARK_SYSTEM = matchMedia("(prefers-color-scheme: dark)");
 const THEME = "chronik-theme";
