@@ -19,6 +19,10 @@
     <!-- Keep this first: each Kafka client reads its version from this jar, and opens all jars before it. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
+    <!-- Named here, or they would follow the last module that names them. -->
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-host</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-network</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId></dependency>

@@ -81,6 +81,7 @@ class ShippedLibrariesTest {
         try (JarFile file = new JarFile(cli.toFile(), false)) {
             String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
             assertThat(Stream.of(classPath.split(" ", -1))
+                            .filter(jar -> !jar.matches("chronik-(search|sql)-.*")) // Each brings its libraries.
                             .dropWhile(unused.asMatchPredicate().negate()))
                     .isNotEmpty()
                     .allMatch(unused.asMatchPredicate());
