@@ -43,7 +43,7 @@ public final class S3Server implements AutoCloseable {
     private final Process process;
 
     private S3Server(Path work) throws IOException {
-        Path installer = Path.of(System.getProperty("bench.home", "."), "integration-tests", "seaweedfs.sh");
+        Path installer = Path.of(System.getProperty("bench.home", "."), "testing/integration-tests/seaweedfs.sh");
         Process install = new ProcessBuilder(installer.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
