@@ -23,7 +23,7 @@ public final class BackgroundThread implements BackgroundExecutor {
 
     @Override
     public void execute(Runnable task) {
-        thread.execute(() -> run(task));
+        after(0, task);
     }
 
     @Override
@@ -31,7 +31,7 @@ public final class BackgroundThread implements BackgroundExecutor {
         try {
             var _ = thread.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closing) {
-            // The executor is closed, which drops delayed tasks anyway.
+            // An event can still run on a lane while the node stops. That is no failure of the node.
         }
     }
 
