@@ -2,7 +2,7 @@ package io.chronik.schemas;
 
 import java.util.List;
 
-/// The type of the JSON that [PayloadCodec#toJson] writes, in terms that all formats share. Every value can be null.
+/// The type of the JSON that a [TypedReader] writes, in terms that all formats share. Every value can be null.
 public sealed interface DataType {
     /// Deeper values are described as [Scalar#ANY], and so are recursive ones.
     int MAX_DEPTH = 12;
@@ -16,8 +16,9 @@ public sealed interface DataType {
         /// Any JSON.
         ANY,
         BOOLEAN,
-        /// A number or a string of digits.
         LONG,
+        /// An exact number of any size and scale.
+        NUMBER,
         /// A number, or the string `NaN`, `Infinity` or `-Infinity`.
         DOUBLE,
         STRING,
@@ -43,10 +44,5 @@ public sealed interface DataType {
     /// A value of any of these types.
     record Union(List<DataType> branches) implements DataType {}
 
-    /// @param defaultJson the value if the member is absent
-    record Member(String name, DataType type, String defaultJson) {
-        public Member(String name, DataType type) {
-            this(name, type, "null");
-        }
-    }
+    record Member(String name, DataType type) {}
 }

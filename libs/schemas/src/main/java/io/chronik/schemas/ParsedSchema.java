@@ -31,10 +31,11 @@ public interface ParsedSchema {
     /// @throws InvalidPayloadException if the schema has no such message
     PayloadCodec codec(List<Integer> messagePath) throws InvalidPayloadException;
 
-    /// The type of the JSON that the [#codec] for this message writes.
-    default DataType dataType(List<Integer> messagePath) {
-        return DataType.Scalar.UNKNOWN;
-    }
+    /// The reader of the typed form for payloads of this schema.
+    ///
+    /// @param later the subject's later versions of the same [#type()], oldest first
+    /// @throws InvalidPayloadException if the schema has no such message
+    TypedReader typedReader(List<Integer> messagePath, List<ParsedSchema> later) throws InvalidPayloadException;
 
     /// The message indexes of the Protobuf message with this simple or full name.
     default Optional<List<Integer>> messagePath(String messageName) {

@@ -176,6 +176,13 @@ public final class ConsumeCommand extends BaseCommand {
     @Option(names = "--raw", description = "Print and filter the stored bytes, also of records that have a schema.")
     private boolean raw;
 
+    @Option(
+            names = "--typed",
+            description =
+                    "Print records as filters, SQL and search read them: with the names and defaults of the latest"
+                            + " schema, and with Kafka Connect's decimals and times decoded.")
+    private boolean typed;
+
     @Option(names = "--debug", description = "Print stack traces and the Kafka client's log.")
     @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
@@ -235,10 +242,11 @@ public final class ConsumeCommand extends BaseCommand {
 
     /// The connection to the registry is opened by the first record that seems to have a schema.
     private ConsumeDecoder decoder(RegistryConnection registry) {
+        if (raw && typed) throw new Failure("--raw prints the stored bytes, so it cannot be combined with --typed");
         RecordDecoder decoder = raw
                 ? RecordDecoder.NONE
                 : new RecordDecoder(new RegistryClient(registry::send), new SchemaCache(), System::currentTimeMillis);
-        return new ConsumeDecoder(decoder, this::warn);
+        return new ConsumeDecoder(decoder, typed, this::warn);
     }
 
     private void printHint(FilterHint hint) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.UsedSchema;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
@@ -19,17 +20,26 @@ final class ConsumeDecoder {
     private static final int MAX_WARNINGS = 5;
 
     private final RecordDecoder decoder;
+    private final boolean isTyped;
     private final Consumer<String> warnings;
     private final Set<String> reportedReasons = new HashSet<>();
 
-    ConsumeDecoder(RecordDecoder decoder, Consumer<String> warnings) {
+    ConsumeDecoder(RecordDecoder decoder, boolean isTyped, Consumer<String> warnings) {
+        this.isTyped = isTyped;
         this.decoder = decoder;
         this.warnings = warnings;
     }
 
+    /// A key or value as JSON.
+    private record Part(String json, Optional<UsedSchema> schema) {}
+
+    RecordDecoder records() {
+        return decoder;
+    }
+
     ShownRecord decode(ConsumerRecord<byte[], byte[]> record) {
-        Optional<Decoded.AsJson> key = decode(record, RecordPart.KEY, record.key());
-        Optional<Decoded.AsJson> value = decode(record, RecordPart.VALUE, record.value());
+        Optional<Part> key = decode(record, RecordPart.KEY, record.key());
+        Optional<Part> value = decode(record, RecordPart.VALUE, record.value());
         if (key.isEmpty() && value.isEmpty()) return ShownRecord.plain(record);
         ConsumerRecord<byte[], byte[]> readable = new ConsumerRecord<>(
                 record.topic(),
@@ -44,21 +54,27 @@ final class ConsumeDecoder {
                 record.headers(),
                 record.leaderEpoch(),
                 record.deliveryCount());
-        return new ShownRecord(readable, key.map(Decoded.AsJson::schema), value.map(Decoded.AsJson::schema));
+        return new ShownRecord(readable, key.flatMap(Part::schema), value.flatMap(Part::schema));
     }
 
-    private Optional<Decoded.AsJson> decode(
-            ConsumerRecord<byte[], byte[]> record, RecordPart part, byte @Nullable [] data) {
+    private Optional<Part> decode(ConsumerRecord<byte[], byte[]> record, RecordPart part, byte @Nullable [] data) {
         if (data == null) return Optional.empty();
         Header header = record.headers().lastHeader(part.header());
         ByteBuffer id = header == null || header.value() == null ? null : ByteBuffer.wrap(header.value());
-        Decoded decoded = decoder.decode(record.topic(), part, id, ByteBuffer.wrap(data));
+        Decoded shown = decoder.decode(record.topic(), part, id, ByteBuffer.wrap(data));
+        Decoded decoded = isTyped ? decoder.typed(record.topic(), part, id, ByteBuffer.wrap(data)) : shown;
         if (decoded instanceof Decoded.Undecodable(String reason)
                 && reportedReasons.size() < MAX_WARNINGS
                 && reportedReasons.add(reason)) {
             warnings.accept("the " + part.field() + " at offset " + record.offset() + " of " + record.topic() + "-"
                     + record.partition() + " is not decoded: " + reason + " (--raw turns decoding off)");
         }
-        return decoded instanceof Decoded.AsJson json ? Optional.of(json) : Optional.empty();
+        Optional<UsedSchema> schema =
+                shown instanceof Decoded.AsJson json ? Optional.of(json.schema()) : Optional.empty();
+        return switch (decoded) {
+            case Decoded.AsJson json -> Optional.of(new Part(json.json(), schema));
+            case Decoded.Typed typed -> Optional.of(new Part(typed.json(), schema));
+            case Decoded.Plain _, Decoded.Undecodable _ -> Optional.empty();
+        };
     }
 }

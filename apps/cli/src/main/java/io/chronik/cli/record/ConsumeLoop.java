@@ -111,7 +111,7 @@ final class ConsumeLoop {
                     break;
                 }
                 ShownRecord shown = decoder.decode(record);
-                if (selection.includes(shown.record())) {
+                if (selection.includes(record, decoder.records())) {
                     printer.print(shown);
                     printed++;
                 }

@@ -3,6 +3,7 @@ package io.chronik.cli.record;
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterHint;
 import io.chronik.admin.record.FilterMatcher;
+import io.chronik.admin.schema.RecordDecoder;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -18,9 +19,9 @@ final class RecordSelection {
         this.hints = hints;
     }
 
-    boolean includes(ConsumerRecord<byte[], byte[]> record) {
+    boolean includes(ConsumerRecord<byte[], byte[]> record, RecordDecoder decoder) {
         hasRecords = true;
-        return matcher.matches(record);
+        return matcher.matches(record, decoder);
     }
 
     /// Called when the command has read all available records, or is about to exit.

@@ -219,7 +219,8 @@ public class BatchDecoder {
                 keyLength < 0 ? null : new ByteRange(array(), keyStart, keyStart + keyLength),
                 valueLength < 0 ? null : new ByteRange(array(), valueStart, valueStart + valueLength),
                 new ByteRange(array(), headersStart, records.arrayOffset() + records.position()),
-                false);
+                null,
+                null);
     }
 
     /// The current record, without a reference to the other records of its piece.

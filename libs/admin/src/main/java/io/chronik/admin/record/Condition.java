@@ -23,6 +23,11 @@ sealed interface Condition {
         ByteRange of(RecordView record) {
             return this == KEY ? record.key() : record.value();
         }
+
+        @Nullable
+        ByteRange typedOf(RecordView record) {
+            return this == KEY ? record.typedKey() : record.typedValue();
+        }
     }
 
     record And(List<Condition> operands) implements Condition {
@@ -54,8 +59,12 @@ sealed interface Condition {
     record Text(Part part, TextFinder needle) implements Condition {
         @Override
         public boolean holdsFor(RecordView record) {
-            if (part != Part.ANY) return isIn(part.of(record));
-            return isIn(record.value()) || isIn(record.key()) || record.anyHeader((_, value) -> isIn(value));
+            if (part != Part.ANY) return isIn(part.of(record)) || isIn(part.typedOf(record));
+            return isIn(record.value())
+                    || isIn(record.key())
+                    || isIn(record.typedValue())
+                    || isIn(record.typedKey())
+                    || record.anyHeader((_, value) -> isIn(value));
         }
 
         private boolean isIn(@Nullable ByteRange run) {
@@ -75,7 +84,14 @@ sealed interface Condition {
     record Field(Part part, JsonField field) implements Condition {
         @Override
         public boolean holdsFor(RecordView record) {
-            return field.holdsIn(part.of(record), record.quotesIntegers());
+            return field.holdsIn(textOf(record));
+        }
+
+        /// The typed form decides. The name that a renamed field has in the record's own schema works too.
+        @Nullable
+        ByteRange textOf(RecordView record) {
+            ByteRange typed = part.typedOf(record);
+            return typed != null && field.isIn(typed) ? typed : part.of(record);
         }
     }
 
@@ -83,7 +99,8 @@ sealed interface Condition {
         @Override
         public boolean holdsFor(RecordView record) {
             return JsonEscapes.eitherForm(record.key(), expression::isIn)
-                    || JsonEscapes.eitherForm(record.value(), expression::isIn);
+                    || JsonEscapes.eitherForm(record.value(), expression::isIn)
+                    || JsonEscapes.eitherForm(record.typedValue(), expression::isIn);
         }
     }
 }

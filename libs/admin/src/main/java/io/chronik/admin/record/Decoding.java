@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
-import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.connect.ConnectEnvelope;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// How a search decodes the keys and values of its topic.
 public record Decoding(RecordDecoder decoder, String topic) {
@@ -15,30 +17,47 @@ public record Decoding(RecordDecoder decoder, String topic) {
     private static final byte[] KEY_HEADER = RecordPart.KEY.header().getBytes(UTF_8);
     private static final byte[] VALUE_HEADER = RecordPart.VALUE.header().getBytes(UTF_8);
 
-    /// The record as filters see it, with JSON in place of the parts that have a schema.
+    /// The record as filters see it, with JSON in place of the parts that have a schema, and with their typed forms.
     RecordView readable(RecordView record) {
+        ByteRange typedKey = jsonOf(decode(record, RecordPart.KEY, true), null);
+        ByteRange typedValue = jsonOf(decode(record, RecordPart.VALUE, true), null);
         Decoded key = decode(record, RecordPart.KEY);
         Decoded value = decode(record, RecordPart.VALUE);
-        if (!(key instanceof Decoded.AsJson || value instanceof Decoded.AsJson)) return record;
+        if (typedKey == null
+                && typedValue == null
+                && !(key instanceof Decoded.AsJson || value instanceof Decoded.AsJson)) return record;
         return new RecordView(
                 record.offset(),
                 record.timestamp(),
-                key instanceof Decoded.AsJson decoded ? ByteRange.of(decoded.json()) : record.key(),
-                value instanceof Decoded.AsJson decoded ? ByteRange.of(decoded.json()) : record.value(),
+                jsonOf(key, record.key()),
+                jsonOf(value, record.value()),
                 record.headers(),
-                isProtobuf(key) || isProtobuf(value));
+                typedKey,
+                typedValue);
     }
 
-    private static boolean isProtobuf(Decoded part) {
-        return part instanceof Decoded.AsJson decoded && decoded.schema().type() == SchemaType.PROTOBUF;
+    private static @Nullable ByteRange jsonOf(Decoded decoded, @Nullable ByteRange otherwise) {
+        return switch (decoded) {
+            case Decoded.AsJson shown -> ByteRange.of(shown.json());
+            case Decoded.Typed typed -> ByteRange.of(typed.json());
+            case Decoded.Plain _, Decoded.Undecodable _ -> otherwise;
+        };
     }
 
     Decoded decode(RecordView record, RecordPart part) {
+        return decode(record, part, false);
+    }
+
+    private Decoded decode(RecordView record, RecordPart part, boolean isTyped) {
         ByteRange data = part == RecordPart.KEY ? record.key() : record.value();
         if (data == null || decoder == RecordDecoder.NONE) return Decoded.PLAIN;
         ByteRange header = record.lastHeader(part == RecordPart.KEY ? KEY_HEADER : VALUE_HEADER);
         // Most records have no schema, and this runs for every one that is scanned.
-        if (header == null && (data.size() == 0 || data.array()[data.from()] != 0)) return Decoded.PLAIN;
-        return decoder.decode(topic, part, header == null ? null : header.buffer(), data.buffer());
+        boolean mayHaveSchema = header != null
+                || (data.size() > 0 && data.array()[data.from()] == 0)
+                || (isTyped && ConnectEnvelope.Start.isIn(data.array(), data.from(), data.to()));
+        if (!mayHaveSchema) return Decoded.PLAIN;
+        ByteBuffer id = header == null ? null : header.buffer();
+        return isTyped ? decoder.typed(topic, part, id, data.buffer()) : decoder.decode(topic, part, id, data.buffer());
     }
 }

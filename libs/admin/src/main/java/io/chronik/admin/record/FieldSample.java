@@ -1,10 +1,8 @@
 package io.chronik.admin.record;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.chronik.admin.DidYouMean;
-import io.chronik.base.JsonFactories;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.stream.Collectors;
 /// Looks at the first records of a search to explain why a condition on a JSON field matches none of them: the field
 /// has another name, another type, or a value that is almost the same.
 final class FieldSample {
-    private static final JsonFactory JSON = JsonFactories.create();
     private static final int MAX_RECORDS = 100;
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_PATHS = 200;
@@ -31,7 +28,6 @@ final class FieldSample {
     private int records;
     private long bytes;
     private boolean hasMatched;
-    private boolean quotesIntegers;
     private boolean hasField;
     private boolean hasComparableValue;
     private Optional<String> similarValue = Optional.empty();
@@ -45,12 +41,11 @@ final class FieldSample {
     void onRecord(RecordView record) {
         if (hasMatched || records == MAX_RECORDS || bytes >= MAX_BYTES) return;
         records++;
-        ByteRange run = condition.part().of(record);
+        ByteRange run = condition.textOf(record);
         if (run == null) return;
         bytes += run.size();
-        quotesIntegers = record.quotesIntegers();
         hasMatched = condition.holdsFor(record);
-        try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
+        try (JsonParser json = JsonField.JSON.createParser(run.array(), run.from(), run.size())) {
             JsonToken first = json.nextToken();
             if (first != null && first.isStructStart()) read(json, part);
         } catch (IOException notJson) {
@@ -77,14 +72,16 @@ final class FieldSample {
 
     private void onValue(JsonParser json) throws IOException {
         JsonField field = condition.field();
-        boolean isNumber = json.currentToken().isNumeric() || (quotesIntegers && JsonField.isQuotedInteger(json));
+        boolean isNumber = JsonField.isNumber(json);
         hasField = true;
-        hasComparableValue |= isNumber == field.isNumeric() || field.operator().equals("!=");
+        hasComparableValue |=
+                (field.isNumeric() ? isNumber : !json.currentToken().isNumeric())
+                        || field.operator().equals("!=");
         String value = json.getText();
         if (!field.operator().equals("=") || value.isEmpty() || value.length() > MAX_VALUE_LENGTH) return;
         String lower = value.toLowerCase(Locale.ROOT);
         String wanted = field.text().toLowerCase(Locale.ROOT);
-        boolean isPart = !isNumber && !field.isNumeric() && lower.contains(wanted);
+        boolean isPart = !json.currentToken().isNumeric() && !field.isNumeric() && lower.contains(wanted);
         if (lower.equals(wanted) || (isPart && similarValue.isEmpty())) similarValue = Optional.of(value);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.admin.record;
 
+import io.chronik.admin.schema.RecordDecoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,7 +22,13 @@ public final class FilterMatcher {
     }
 
     public boolean matches(ConsumerRecord<byte[], byte[]> record) {
-        return filter.text().isEmpty() || matches(RecordView.of(record));
+        return matches(record, RecordDecoder.NONE);
+    }
+
+    /// @param record as it is stored
+    public boolean matches(ConsumerRecord<byte[], byte[]> record, RecordDecoder decoder) {
+        return filter.text().isEmpty()
+                || matches(new Decoding(decoder, record.topic()).readable(RecordView.of(record)));
     }
 
     boolean matches(RecordView record) {

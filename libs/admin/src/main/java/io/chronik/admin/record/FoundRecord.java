@@ -54,7 +54,7 @@ public record FoundRecord(
         static @Nullable Payload of(@Nullable ByteRange run, Decoded decoded, int maxBytes) {
             if (run == null) return null;
             return switch (decoded) {
-                case Decoded.Plain _ -> of(run, maxBytes);
+                case Decoded.Plain _, Decoded.Typed _ -> of(run, maxBytes);
                 case Decoded.AsJson(String json, UsedSchema schema) ->
                     requireNonNull(of(ByteRange.of(json), maxBytes)).decodedFrom(run.size(), schema);
                 case Decoded.Undecodable(String reason) ->

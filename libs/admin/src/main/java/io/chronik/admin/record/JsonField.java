@@ -3,6 +3,7 @@ package io.chronik.admin.record;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.chronik.base.JsonFactories;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,11 +12,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A condition on a JSON field. Numbers are compared numerically, and everything else as text. If the path crosses
-/// an array, any element may match. Invalid JSON and a missing field never match.
+/// A condition on a JSON field. Numbers are compared numerically, also in quotes, and everything else as text. If the
+/// path crosses an array, any element may match. Invalid JSON and a missing field never match.
 final class JsonField {
-    private static final JsonFactory JSON = JsonFactories.create();
-    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,19}");
+    /// Python writes `NaN` and `Infinity` without quotes.
+    static final JsonFactory JSON = JsonFactories.create()
+            .rebuild()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .build();
+
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(0|[1-9][0-9]{0,99})(\\.[0-9]{1,100})?([eE][-+]?[0-9]{1,3})?");
 
     private final List<String> path;
     private final String operator;
@@ -51,10 +58,22 @@ final class JsonField {
         return number != null;
     }
 
-    boolean holdsIn(@Nullable ByteRange run, boolean quotesIntegers) {
-        if (run == null || !(needed.test(run) || JsonEscapes.hasBackslash(run))) return false;
+    private interface ValueTest {
+        boolean holds(JsonParser json) throws IOException;
+    }
+
+    boolean holdsIn(@Nullable ByteRange run) {
+        return run != null && (needed.test(run) || JsonEscapes.hasBackslash(run)) && any(run, this::compares);
+    }
+
+    /// Whether the JSON has a simple value at the path.
+    boolean isIn(ByteRange run) {
+        return any(run, _ -> true);
+    }
+
+    private boolean any(ByteRange run, ValueTest test) {
         try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
-            return json.nextToken() != null && holds(json, 0, quotesIntegers);
+            return json.nextToken() != null && holds(json, 0, test);
         } catch (IOException | NumberFormatException noJson) {
             return false;
         }
@@ -62,33 +81,36 @@ final class JsonField {
 
     /// Tests the value at the parser's position, which is `depth` names into the path. Consumes a value that does
     /// not match.
-    private boolean holds(JsonParser json, int depth, boolean quotesIntegers) throws IOException {
+    private boolean holds(JsonParser json, int depth, ValueTest test) throws IOException {
         if (json.hasToken(JsonToken.START_ARRAY)) {
-            while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth, quotesIntegers)) return true;
+            while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth, test)) return true;
             return false;
         }
-        if (!json.hasToken(JsonToken.START_OBJECT)) return depth == path.size() && compares(json, quotesIntegers);
+        if (!json.hasToken(JsonToken.START_OBJECT)) return depth == path.size() && test.holds(json);
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             json.nextToken();
             if (depth == path.size() || !name.equals(path.get(depth))) json.skipChildren();
-            else if (holds(json, depth + 1, quotesIntegers)) return true;
+            else if (holds(json, depth + 1, test)) return true;
         }
         return false;
     }
 
-    /// Whether the parser is at a string that holds a 64-bit integer.
-    static boolean isQuotedInteger(JsonParser json) throws IOException {
+    /// Whether the parser is at a finite number, with or without quotes.
+    static boolean isNumber(JsonParser json) throws IOException {
         return json.hasToken(JsonToken.VALUE_STRING)
-                && INTEGER.matcher(json.getText()).matches();
+                ? NUMBER.matcher(json.getText()).matches()
+                : json.currentToken().isNumeric() && !json.isNaN();
     }
 
-    private boolean compares(JsonParser json, boolean quotesIntegers) throws IOException {
-        boolean isQuoted = quotesIntegers && isQuotedInteger(json);
-        boolean numbers = isQuoted || json.currentToken().isNumeric();
+    private boolean compares(JsonParser json) throws IOException {
+        boolean isString = json.hasToken(JsonToken.VALUE_STRING);
+        // A version "1.10" is not the version "1.1".
+        boolean isText = isString && "=!".indexOf(operator.charAt(0)) >= 0;
+        boolean numbers = !isText && isNumber(json);
         int order = number != null && numbers
-                ? (isQuoted ? new BigDecimal(json.getText()) : json.getDecimalValue()).compareTo(number)
+                ? (isString ? new BigDecimal(json.getText()) : json.getDecimalValue()).compareTo(number)
                 : json.getText().compareTo(text);
-        boolean alike = number != null ? numbers : json.hasToken(JsonToken.VALUE_STRING);
+        boolean alike = number != null ? numbers : isString;
         return switch (operator) {
             case "!=" -> order != 0;
             case "<" -> alike && order < 0;

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// A record in place in its batch. Unlike Kafka's record class, it copies nothing and parses headers only on
 /// demand.
 ///
-/// @param quotesIntegers the key or value was decoded from Protobuf, whose JSON has 64-bit integers as strings
+/// @param typedKey the [typed form][io.chronik.schemas.TypedReader] of a key that has a schema
+/// @param typedValue the same for the value
 record RecordView(
         long offset,
         long timestamp,
         @Nullable ByteRange key,
         @Nullable ByteRange value,
         ByteRange headers,
-        boolean quotesIntegers) {
+        @Nullable ByteRange typedKey,
+        @Nullable ByteRange typedValue) {
     private static final int MAX_VARINT_BYTES = 5;
 
     @FunctionalInterface
@@ -49,7 +51,8 @@ record RecordView(
                 whole(record.key()),
                 whole(record.value()),
                 new ByteRange(encoded.array(), 0, encoded.position()),
-                false);
+                null,
+                null);
     }
 
     private static void write(byte @Nullable [] bytes, ByteBuffer out) {

@@ -1,5 +1,8 @@
 package io.chronik.admin.schema;
 
+import io.chronik.schemas.DataType;
+import java.util.Optional;
+
 /// The result of decoding a key or value.
 public sealed interface Decoded {
     Decoded PLAIN = new Plain();
@@ -8,6 +11,11 @@ public sealed interface Decoded {
     record Plain() implements Decoded {}
 
     record AsJson(String json, UsedSchema schema) implements Decoded {}
+
+    /// The [typed form][io.chronik.schemas.TypedReader], which only [RecordDecoder#typed] returns.
+    ///
+    /// @param basis empty if no later version of a schema can change the JSON
+    record Typed(String json, DataType type, Optional<LaterVersions.Basis> basis) implements Decoded {}
 
     /// The bytes seem to have a schema, but cannot be decoded.
     record Undecodable(String reason) implements Decoded {}

@@ -6,10 +6,15 @@ import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.TypedReader;
+import io.chronik.schemas.connect.ConnectEnvelope;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.schemas.wire.Envelope;
 import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +38,87 @@ public final class RecordDecoder {
 
     /// @param header the value of the record's last [schema id header][RecordPart#header()], if it has one
     public Decoded decode(String topic, RecordPart part, @Nullable ByteBuffer header, ByteBuffer data) {
+        return decode(topic, part, header, data, RecordDecoder::decode);
+    }
+
+    /// Like [#decode], but returns [Decoded.Typed] for a record with a schema, and for an envelope of Kafka Connect.
+    /// A new version of the schema takes effect within 5 s.
+    public Decoded typed(String topic, RecordPart part, @Nullable ByteBuffer header, ByteBuffer data) {
+        if (this != NONE && header == null && data.hasArray()) {
+            int from = data.arrayOffset() + data.position();
+            int to = from + data.remaining();
+            ConnectEnvelope envelope = ConnectEnvelope.Start.isIn(data.array(), from, to)
+                    ? ConnectEnvelope.read(data.array(), from, to)
+                    : null;
+            if (envelope != null) return new Decoded.Typed(envelope.json(), envelope.dataType(), Optional.empty());
+        }
+        return decode(topic, part, header, data, (envelope, schema) -> typed(topic, part, envelope, schema));
+    }
+
+    /// Whether records that were read on this basis still have the same typed form. It asks the registry.
+    ///
+    /// @throws Failure if the registry does not respond
+    public boolean isCurrent(LaterVersions.Basis basis) {
+        return LaterVersions.isCurrent(client, basis);
+    }
+
+    private Decoded typed(String topic, RecordPart part, Envelope envelope, ParsedSchema schema) {
+        SchemaCache.Key key = new SchemaCache.Key(part.subjectOf(topic), envelope.id());
+        try {
+            Envelope.Body body = envelope.body(schema.type());
+            SchemaCache.Message message = new SchemaCache.Message(key, body.messagePath());
+            SchemaCache.Reader reader = cache.reader(message);
+            if (reader == null || nowMs.getAsLong() >= reader.expiresMs())
+                reader = renew(topic, part, message, schema, reader);
+            TypedReader typed = reader.typed();
+            return new Decoded.Typed(typed.toJson(body.payload()), typed.dataType(), reader.basis());
+        } catch (InvalidPayloadException e) {
+            return new Decoded.Undecodable("does not match schema " + envelope.id() + ": " + e.getMessage());
+        } catch (Failure | KafkaException e) {
+            return new Decoded.Undecodable(
+                    "the later versions of schema " + envelope.id() + ": " + AdminResults.reason(e));
+        }
+    }
+
+    private SchemaCache.Reader renew(
+            String topic,
+            RecordPart part,
+            SchemaCache.Message message,
+            ParsedSchema schema,
+            SchemaCache.@Nullable Reader old)
+            throws InvalidPayloadException {
+        long now = nowMs.getAsLong();
+        if (cache.hasOutage(now)) {
+            if (old != null) return old;
+            throw new Failure("the registry does not respond");
+        }
+        try {
+            if (old != null && old.basis().filter(this::isCurrent).isPresent())
+                return cache.put(message, old.typed(), old.basis(), now);
+            LaterVersions.Found later = new LaterVersions(client, RegistryClient::parse)
+                    .of(topic, part, message.schema().id(), schema, message.path());
+            return cache.put(message, schema.typedReader(message.path(), later.versions()), later.basis(), now);
+        } catch (Failure | KafkaException e) {
+            // A user who may not read the subject has the schema alone.
+            if (!isOutage(e))
+                return cache.put(message, schema.typedReader(message.path(), List.of()), Optional.empty(), now);
+            var _ = cache.onOutage(message.schema(), AdminResults.reason(e), now);
+            if (old != null) return old;
+            throw e;
+        }
+    }
+
+    private static boolean isOutage(RuntimeException e) {
+        boolean isDisabled = e instanceof Failure failure && RegistryConnection.isUnsupported(failure);
+        return !isDisabled && RegistryError.of(e).map(RegistryError::status).orElse(503) >= 500;
+    }
+
+    private Decoded decode(
+            String topic,
+            RecordPart part,
+            @Nullable ByteBuffer header,
+            ByteBuffer data,
+            BiFunction<Envelope, ParsedSchema, Decoded> reader) {
         // Registries start at id 1, and every small big-endian long would have id 0.
         if (this == NONE || (header == null && WireFormat.prefixId(data) <= 0)) return Decoded.PLAIN;
         Envelope envelope;
@@ -42,7 +128,7 @@ public final class RecordDecoder {
             return new Decoded.Undecodable(String.valueOf(e.getMessage()));
         }
         return switch (lookUp(new SchemaCache.Key(part.subjectOf(topic), envelope.id()))) {
-            case SchemaCache.Lookup.Found found -> decode(envelope, found.schema());
+            case SchemaCache.Lookup.Found found -> reader.apply(envelope, found.schema());
             // Keys are often binary numbers, for which an unknown id is no news.
             case SchemaCache.Lookup.Miss miss
             when miss.isUnknown() && part == RecordPart.KEY && header == null -> Decoded.PLAIN;
@@ -73,10 +159,8 @@ public final class RecordDecoder {
         try {
             lookup = parse(client.source(key.subject(), client.schemaUsedFor(key.id(), key.subject())));
         } catch (Failure | KafkaException e) {
-            int status = RegistryError.of(e).map(RegistryError::status).orElse(503);
-            boolean isDisabled = e instanceof Failure failure && RegistryConnection.isUnsupported(failure);
-            if (status >= 500 && !isDisabled) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
-            boolean isUnknown = status == 404;
+            if (isOutage(e)) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
+            boolean isUnknown = RegistryError.hasStatus(e, 404);
             lookup = new SchemaCache.Lookup.Miss(isUnknown ? "not in the registry" : AdminResults.reason(e), isUnknown);
         }
         cache.put(key, lookup, nowMs.getAsLong());

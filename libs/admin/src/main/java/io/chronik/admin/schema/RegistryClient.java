@@ -111,6 +111,11 @@ public final class RegistryClient {
         return RegistryCalls.ifFound(() -> schema(id, subject)).orElseGet(() -> schema(id, ""));
     }
 
+    /// See [RegistryQueries#usages].
+    List<RegistryQueries.Usage> usages(SchemaId id, String subject) {
+        return new RegistryQueries(calls.transport()).usages(id, subject);
+    }
+
     /// The highest id that a context has ever had; empty if the registry does not tell.
     ///
     /// @param context a prefix such as `:.staging:`; empty for the default context

@@ -3,9 +3,12 @@ package io.chronik.admin.schema;
 import io.chronik.base.BoundedCache;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaLimits;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers parsed schemas and failed lookups, bounded in number and size. Thread-safe. What a lookup returns depends
@@ -23,7 +26,9 @@ public final class SchemaCache {
     /// subject, its other ids are not looked up until the misses expire.
     static final int MAX_MISSES = 20;
 
+    static final long READER_TTL_MS = 5_000;
     static final int MAX_ENTRIES = 1_000;
+    private static final int MAX_READERS = 200;
     private static final long MAX_CHARS = SchemaLimits.MAX_TOTAL_BYTES;
 
     /// The subject is part of the key, because the same id can name different schemas in different contexts.
@@ -36,6 +41,11 @@ public final class SchemaCache {
         record Miss(String reason, boolean isUnknown) implements Lookup {}
     }
 
+    record Message(Key schema, List<Integer> path) {}
+
+    /// @param expiresMs when to ask whether the subject has a newer version
+    record Reader(TypedReader typed, Optional<LaterVersions.Basis> basis, long expiresMs) {}
+
     private record Entry(Lookup lookup, long expiresMs) {
         long chars() {
             return lookup instanceof Lookup.Found found ? found.chars : 0;
@@ -46,7 +56,19 @@ public final class SchemaCache {
 
     private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
     private final LinkedHashMap<String, Misses> missesBySubject = new LinkedHashMap<>();
+    private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS);
     private @Nullable Entry outage;
+
+    @Nullable
+    Reader reader(Message message) {
+        return readers.get(message);
+    }
+
+    Reader put(Message message, TypedReader typed, Optional<LaterVersions.Basis> basis, long nowMs) {
+        Reader reader = new Reader(typed, basis, nowMs + READER_TTL_MS);
+        readers.put(message, reader, 1);
+        return reader;
+    }
 
     /// Returns null if the registry has to be asked.
     synchronized @Nullable Lookup get(Key key, long nowMs) {

@@ -2,11 +2,14 @@ package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.PayloadCodec;
+import io.chronik.schemas.TypedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.avro.Schema;
 
 /// The payloads of one Avro schema. If the whole schema is `bytes`, the payload is the bytes without a length, as
@@ -36,14 +39,30 @@ final class AvroCodec implements PayloadCodec {
 
     @Override
     public String toJson(ByteBuffer payload) throws InvalidPayloadException {
+        return toJson(payload, root);
+    }
+
+    TypedReader typedReader(List<AvroType> later) throws InvalidPayloadException {
+        AvroType typed = TypedAvro.derive(root, later);
+        return new Typed(this, typed, AvroDataTypes.of(typed));
+    }
+
+    private record Typed(AvroCodec codec, AvroType type, DataType dataType) implements TypedReader {
+        @Override
+        public String toJson(ByteBuffer payload) throws InvalidPayloadException {
+            return codec.toJson(payload, type);
+        }
+    }
+
+    private String toJson(ByteBuffer payload, AvroType type) throws InvalidPayloadException {
         validate(payload);
         BoundedText text = new BoundedText();
         try (JsonGenerator out = AvroJson.generator(text)) {
             AvroToJson decoder = new AvroToJson(new BinaryInput(payload), out);
             if (rawBytes) {
-                decoder.copyBytes(root, payload.remaining());
+                decoder.copyBytes(type, payload.remaining());
             } else {
-                decoder.copy(root, 0);
+                decoder.copy(type, 0);
             }
         } catch (Mismatch e) {
             throw invalid(e);

@@ -1,6 +1,5 @@
 package io.chronik.schemas.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
@@ -22,6 +21,7 @@ final class AvroDataTypes {
 
     private DataType describe(AvroType type, int depth) {
         if (depth > DataType.MAX_DEPTH) return Scalar.ANY;
+        if (type.connectType() != null) return type.connectType().dataType();
         return switch (type.logicalForm()) {
             case DecimalForm decimal -> new DataType.Decimal(decimal.precision(), decimal.scale());
             case UuidForm _ -> Scalar.STRING;
@@ -33,7 +33,7 @@ final class AvroDataTypes {
                     case LOCAL_TIMESTAMP -> Scalar.LOCAL_TIMESTAMP;
                 };
             case null ->
-                switch (type.kind()) {
+                switch (type.shownAs().getType()) {
                     case NULL -> Scalar.UNKNOWN;
                     case BOOLEAN -> Scalar.BOOLEAN;
                     case INT, LONG -> Scalar.LONG;
@@ -55,7 +55,7 @@ final class AvroDataTypes {
             branches.add(
                     union.needsBranchName(branches.size())
                             ? new DataType.Struct(
-                                    List.of(new Member(branch.schema().getFullName(), type)))
+                                    List.of(new Member(branch.shownAs().getFullName(), type)))
                             : type);
         }
         return new DataType.Union(branches);
@@ -66,18 +66,10 @@ final class AvroDataTypes {
         fieldsLeft -= 1 + record.fields().size();
         List<Member> members = new ArrayList<>();
         for (AvroType.Field field : record.fields())
-            members.add(new Member(field.name(), describe(field.type(), depth + 1), defaultOf(field)));
+            members.add(new Member(field.name(), describe(field.type(), depth + 1)));
+        for (AvroType.Default field : record.defaults())
+            members.add(new Member(field.name(), describe(field.type(), depth + 1)));
         enclosing.remove(record);
         return new DataType.Struct(members);
-    }
-
-    /// Only defaults that are written like the values themselves.
-    private static String defaultOf(AvroType.Field field) {
-        JsonNode value = field.defaultValue();
-        if (value == null || (value.isContainerNode() && !value.isEmpty())) return "null";
-        AvroType type = field.type();
-        boolean isLogical =
-                type.logicalForm() != null || type.branches().stream().anyMatch(branch -> branch.logicalForm() != null);
-        return isLogical && !value.isContainerNode() ? "null" : value.toString();
     }
 }

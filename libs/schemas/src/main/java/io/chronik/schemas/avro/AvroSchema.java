@@ -2,13 +2,14 @@ package io.chronik.schemas.avro;
 
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
-import io.chronik.schemas.DataType;
+import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.Strictness;
+import io.chronik.schemas.TypedReader;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
@@ -20,7 +21,7 @@ final class AvroSchema implements ParsedSchema {
     private final AvroType root;
     private final Schema schema;
     private final String canonicalText;
-    private final PayloadCodec codec;
+    private final AvroCodec codec;
 
     /// @param referenced the types that references define, which the text only names
     @SuppressWarnings("deprecation") // Avro has no other way to print a schema without its references.
@@ -77,8 +78,9 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType dataType(List<Integer> messagePath) {
-        return AvroDataTypes.of(root);
+    public TypedReader typedReader(List<Integer> messagePath, List<ParsedSchema> later) throws InvalidPayloadException {
+        return codec.typedReader(
+                later.stream().map(version -> ((AvroSchema) version).root).toList());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.chronik.schemas.connect.ConnectType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.avro.Schema;
@@ -18,16 +19,19 @@ final class AvroToJson {
     }
 
     void copy(AvroType type, int depth) throws Mismatch, IOException {
+        if (type.connectType() != null) {
+            copyConnect(type.connectType());
+            return;
+        }
         switch (type.kind()) {
             case NULL -> out.writeNull();
             case BOOLEAN -> out.writeBoolean(in.readBoolean());
             case INT, LONG -> copyInteger(type);
             case FLOAT -> out.writeNumber(in.readFloat());
             case DOUBLE -> out.writeNumber(in.readDouble());
-            case STRING -> out.writeString(readString());
-            case BYTES -> copyBytes(type, in.readLength());
+            case STRING, BYTES -> copyBytes(type, in.readLength());
             case FIXED -> copyBytes(type, type.schema().getFixedSize());
-            case ENUM -> out.writeString(type.schema().getEnumSymbols().get(in.readInt()));
+            case ENUM -> out.writeString(symbol(type, in.readInt()));
             case UNION -> copyBranch(type, in.readInt(), depth);
             case RECORD -> copyRecord(type, Mismatch.descend(depth));
             case ARRAY -> {
@@ -48,14 +52,50 @@ final class AvroToJson {
         switch (type.logicalForm()) {
             case DecimalForm decimal when DecimalForm.isPrintable(bytes) -> out.writeNumber(decimal.decode(bytes));
             case UuidForm uuid -> out.writeString(uuid.decode(bytes));
-            case null, default -> out.writeString(new String(bytes, StandardCharsets.ISO_8859_1));
+            case null, default ->
+                out.writeString(new String(
+                        bytes,
+                        type.shownAs().getType() == Schema.Type.STRING
+                                ? StandardCharsets.UTF_8
+                                : StandardCharsets.ISO_8859_1));
         }
+    }
+
+    private void copyConnect(ConnectType type) throws Mismatch, IOException {
+        switch (type) {
+            case ConnectType.Text text -> out.writeString(text.decode(readString()));
+            case ConnectType.FixedScale fixed -> copyDecimal(fixed.scale());
+            case ConnectType.VariableScale _ -> copyDecimal(in.readInt());
+            case ConnectType.Count count -> {
+                long value = in.readLong();
+                String time = count.decode(value);
+                if (time == null) out.writeNumber(value);
+                else out.writeString(time);
+            }
+        }
+    }
+
+    private void copyDecimal(int scale) throws Mismatch, IOException {
+        byte[] bytes = in.readBytes(in.readLength());
+        String number = ConnectType.decimal(bytes, scale);
+        if (number == null) out.writeString(new String(bytes, StandardCharsets.ISO_8859_1));
+        else out.writeNumber(number);
+    }
+
+    private static String symbol(AvroType type, int ordinal) {
+        String symbol = type.schema().getEnumSymbols().get(ordinal);
+        String otherwise = type.shownAs().getEnumDefault();
+        return otherwise == null || type.shownAs().hasEnumSymbol(symbol) ? symbol : otherwise;
     }
 
     private void copyInteger(AvroType type) throws Mismatch, IOException {
         long value = in.readLong();
         if (type.logicalForm() instanceof TimeForm time && time.isPrintable(value)) {
             out.writeString(time.decode(value));
+        } else if (type.shownAs().getType() == Schema.Type.DOUBLE) {
+            out.writeNumber((double) value);
+        } else if (type.shownAs().getType() == Schema.Type.FLOAT) {
+            out.writeNumber((float) value);
         } else {
             out.writeNumber(value);
         }
@@ -65,7 +105,7 @@ final class AvroToJson {
         AvroType branch = union.branches().get(index);
         if (union.needsBranchName(index)) {
             out.writeStartObject();
-            out.writeFieldName(branch.schema().getFullName());
+            out.writeFieldName(branch.shownAs().getFullName());
             copy(branch, depth);
             out.writeEndObject();
         } else {
@@ -78,6 +118,10 @@ final class AvroToJson {
         for (AvroType.Field field : record.fields()) {
             out.writeFieldName(field.name());
             copy(field.type(), depth);
+        }
+        for (AvroType.Default field : record.defaults()) {
+            out.writeFieldName(field.name());
+            new AvroToJson(new BinaryInput(field.value()), out).copy(field.type(), depth);
         }
         out.writeEndObject();
     }

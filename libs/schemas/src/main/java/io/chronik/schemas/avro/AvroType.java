@@ -1,6 +1,8 @@
 package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.connect.ConnectType;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import org.apache.avro.Schema;
@@ -11,19 +13,32 @@ import org.jspecify.annotations.Nullable;
 final class AvroType {
     record Field(String name, AvroType type, @Nullable JsonNode defaultValue) {}
 
+    /// A field that only a later version has, with its encoded default.
+    record Default(String name, AvroType type, ByteBuffer value) {}
+
     private final Schema schema;
+    private final Schema shownAs;
+    private final @Nullable ConnectType connectType;
     private final Schema.Type kind;
     private final @Nullable LogicalForm logicalForm;
     private List<AvroType> children = List.of();
     private List<Field> fields = List.of();
     private List<Field> storedFields = List.of();
     private Set<Integer> lookalikeBranches = Set.of();
+    private List<Default> defaults = List.of();
     private boolean empty;
 
     AvroType(Schema schema) {
+        this(schema, schema, LogicalForm.of(schema), null);
+    }
+
+    /// For [TypedAvro].
+    AvroType(Schema schema, Schema shownAs, @Nullable LogicalForm logicalForm, @Nullable ConnectType connectType) {
         this.schema = schema;
+        this.shownAs = shownAs;
+        this.connectType = connectType;
         this.kind = schema.getType();
-        this.logicalForm = LogicalForm.of(schema);
+        this.logicalForm = logicalForm;
         this.empty = kind == Schema.Type.NULL || (kind == Schema.Type.FIXED && schema.getFixedSize() == 0);
     }
 
@@ -43,8 +58,26 @@ final class AvroType {
         this.empty = storedFields.isEmpty();
     }
 
+    void completeWithDefaults(List<Default> defaults) {
+        this.defaults = defaults;
+    }
+
     Schema schema() {
         return schema;
+    }
+
+    /// The schema whose name, symbols and kind of value the JSON has.
+    Schema shownAs() {
+        return shownAs;
+    }
+
+    @Nullable
+    ConnectType connectType() {
+        return connectType;
+    }
+
+    List<Default> defaults() {
+        return defaults;
     }
 
     Schema.Type kind() {

@@ -28,6 +28,11 @@ final class JsonToAvro {
         return out.toByteArray();
     }
 
+    byte[] encodeDefault(AvroType.Field field) throws Mismatch {
+        checkDefault(field);
+        return out.toByteArray();
+    }
+
     /// Checks that the field's default, if it has one, is a value of its type.
     void checkDefault(AvroType.Field field) throws Mismatch {
         if (field.defaultValue() != null) {

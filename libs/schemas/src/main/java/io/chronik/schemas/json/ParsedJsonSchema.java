@@ -8,10 +8,12 @@ import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.json.compatibility.SchemaComparison;
 import io.chronik.schemas.json.graph.JsonText;
 import io.chronik.schemas.json.graph.JsonTreeReader;
 import io.chronik.schemas.json.graph.SchemaGraph;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +68,16 @@ final class ParsedJsonSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType dataType(List<Integer> messagePath) {
-        return JsonDataTypes.of(graph.root());
+    public TypedReader typedReader(List<Integer> messagePath, List<ParsedSchema> later) throws InvalidPayloadException {
+        return new AsWritten(codec(messagePath), JsonDataTypes.of(graph.root()));
+    }
+
+    /// JSON Schema has no aliases, and its defaults are only annotations.
+    private record AsWritten(PayloadCodec codec, DataType dataType) implements TypedReader {
+        @Override
+        public String toJson(ByteBuffer payload) throws InvalidPayloadException {
+            return codec.toJson(payload);
+        }
     }
 
     @Override

@@ -36,6 +36,18 @@ final class MessagePaths {
                 .map(MessagePaths::pathOf);
     }
 
+    /// The message that another version of the file has for `message`. The package may have changed.
+    static Optional<Descriptor> counterpart(FileDescriptor version, Descriptor message) {
+        return declaredMessages(version).stream()
+                .filter(other -> nameInPackage(other).equals(nameInPackage(message)))
+                .findFirst();
+    }
+
+    private static String nameInPackage(Descriptor message) {
+        int prefix = message.getFile().getPackage().length();
+        return message.getFullName().substring(prefix == 0 ? 0 : prefix + 1);
+    }
+
     /// All messages but map entries, outer ones first.
     static List<Descriptor> declaredMessages(FileDescriptor file) {
         List<Descriptor> messages = new ArrayList<>(withoutMapEntries(file.getMessageTypes()));

@@ -3,14 +3,13 @@ package io.chronik.schemas.protobuf;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
-import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.protobuf.descriptor.ProtoFile;
 import io.chronik.schemas.protobuf.payload.ProtobufCodecs;
-import io.chronik.schemas.protobuf.payload.ProtobufDataTypes;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,12 +57,16 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public PayloadCodec codec(List<Integer> messagePath) throws InvalidPayloadException {
+        return codecs.forCandidates(candidates(messagePath));
+    }
+
+    private List<Descriptor> candidates(List<Integer> messagePath) throws InvalidPayloadException {
         List<Descriptor> candidates = MessagePaths.candidates(file.descriptor(), messagePath);
         if (candidates.isEmpty()) {
             throw new InvalidPayloadException(
                     "the schema has no message with the indexes " + (messagePath.isEmpty() ? List.of(0) : messagePath));
         }
-        return codecs.forCandidates(candidates);
+        return candidates;
     }
 
     @Override
@@ -72,10 +75,14 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType dataType(List<Integer> messagePath) {
-        return new DataType.Union(MessagePaths.candidates(file.descriptor(), messagePath).stream()
-                .map(ProtobufDataTypes::of)
-                .toList());
+    public TypedReader typedReader(List<Integer> messagePath, List<ParsedSchema> later) throws InvalidPayloadException {
+        return codecs.typedReader(
+                candidates(messagePath),
+                message -> later.stream()
+                        .flatMap(version ->
+                                MessagePaths.counterpart(((ProtobufSchema) version).file.descriptor(), message)
+                                        .stream())
+                        .toList());
     }
 
     @Override

@@ -55,6 +55,7 @@ public record RecordText(
         }
         return switch (decoder.decode(topic, part, schemaId, data.duplicate())) {
             case Decoded.AsJson decoded -> decoded.json();
+            case Decoded.Typed typed -> typed.json();
             case Decoded.Plain _ -> text(data);
             case Decoded.Undecodable undecodable
             when decoder.isRegistryUnavailable() ->

@@ -19,6 +19,8 @@ public record SqlQuery(
     public enum Output {
         /// Pages hold [Rows].
         ROWS,
+        /// Like [#ROWS], with the columns that [#COLUMNS] gives, also if a LIMIT ends the query early.
+        DESCRIBED_ROWS,
         /// Pages hold consecutive parts of a Parquet file.
         PARQUET,
         /// The query is checked but not run. One page has the columns and the types of the parameters.

@@ -21,7 +21,7 @@ record AmbiguousCodec(MessageCodec preferred, MessageCodec other) implements Pay
         return preferred.fromJson(json);
     }
 
-    private MessageCodec choose(ByteBuffer payload) {
+    MessageCodec choose(ByteBuffer payload) {
         int misfit = preferred.misfit(payload);
         return misfit > 0 && other.misfit(payload) < misfit ? other : preferred;
     }

@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.chronik.base.JsonFactories;
 import io.chronik.schemas.SchemaLimits;
+import io.chronik.schemas.connect.ConnectType;
 import io.chronik.schemas.protobuf.payload.MessageView.Span;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -28,16 +29,20 @@ final class JsonPrinter {
     private final JsonGenerator out;
     private final MessageLayouts layouts;
 
-    private JsonPrinter(StringWriter text, JsonGenerator out, MessageLayouts layouts) {
+    /// Whether to print the [typed form][io.chronik.schemas.TypedReader].
+    private final boolean isTyped;
+
+    private JsonPrinter(StringWriter text, JsonGenerator out, MessageLayouts layouts, boolean isTyped) {
+        this.isTyped = isTyped;
         this.text = text;
         this.out = out;
         this.layouts = layouts;
     }
 
-    static String print(MessageView message, MessageLayouts layouts) throws Mismatch {
+    static String print(MessageView message, MessageLayouts layouts, boolean isTyped) throws Mismatch {
         var text = new StringWriter();
         try (JsonGenerator out = JSON.createGenerator(text)) {
-            var printer = new JsonPrinter(text, out, layouts);
+            var printer = new JsonPrinter(text, out, layouts, isTyped);
             printer.printMessage(message);
             printer.requireRoom(0);
         } catch (IOException e) {
@@ -48,6 +53,7 @@ final class JsonPrinter {
 
     private void printMessage(MessageView message) throws IOException, Mismatch {
         MessageLayout layout = message.layout();
+        if (isTyped && WellKnownType.isDecimal(layout) && printDecimal(message)) return;
         switch (WellKnownType.of(layout)) {
             case NONE -> printObject(message);
             case SINGLE_FIELD -> printField(message, layout.field(1));
@@ -82,7 +88,47 @@ final class JsonPrinter {
         out.writeEndObject();
     }
 
+    private boolean printDecimal(MessageView message) throws IOException, Mismatch {
+        byte[] unscaled = message.bytes(message.span(message.layout().field(1)));
+        String number = ConnectType.decimal(unscaled.length == 0 ? new byte[1] : unscaled, (int)
+                message.number(message.layout().field(3)));
+        if (number != null) out.writeNumber(number);
+        return number != null;
+    }
+
+    private void printTypedMembers(MessageView message) throws IOException, Mismatch {
+        for (MessageLayout.Member member : message.layout().members()) {
+            FieldLayout field = member.field();
+            boolean isPresent = field.equals(message.layout().find(field.number))
+                    && !message.spans(field).isEmpty();
+            if (!isPresent && field.latest.hasPresence() && field.descriptor.hasPresence()) continue;
+            out.writeFieldName(member.name());
+            if (!isPresent) {
+                printZero(field);
+            } else if (field.becameList()) {
+                out.writeStartArray();
+                printField(message, field);
+                out.writeEndArray();
+            } else {
+                printField(message, field);
+            }
+        }
+    }
+
+    /// A field without presence is left out of the payload when it has this value.
+    private void printZero(FieldLayout field) throws IOException, Mismatch {
+        if (field.descriptor.isMapField()) out.writeRawValue("{}");
+        else if (field.descriptor.isRepeated() || field.becameList()) out.writeRawValue("[]");
+        else if (field.isMessage()) out.writeNull();
+        else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) out.writeString("");
+        else printNumber(field, 0);
+    }
+
     private void printMembers(MessageView message) throws IOException, Mismatch {
+        if (isTyped) {
+            printTypedMembers(message);
+            return;
+        }
         for (FieldLayout field : message.fields()) {
             out.writeFieldName(field.name());
             printField(message, field);
@@ -125,7 +171,8 @@ final class JsonPrinter {
         if (field.descriptor.isMapField()) printMap(message, field);
         else if (field.descriptor.isRepeated()) printArray(message, field);
         else if (field.isMessage()) printMessage(message.message(field, message.spans(field)));
-        else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) printBytes(message, field.type, message.span(field));
+        else if (field.wireType == WIRETYPE_LENGTH_DELIMITED)
+            printBytes(message, field.shownAs.getType(), message.span(field));
         else printNumber(field, message.number(field));
     }
 
@@ -155,7 +202,7 @@ final class JsonPrinter {
         for (Span span : message.spans(field)) {
             requireRoom(0);
             if (field.isMessage()) printMessage(message.message(field, List.of(span)));
-            else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) printBytes(message, field.type, span);
+            else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) printBytes(message, field.shownAs.getType(), span);
             else printNumbers(field, message.reader(span));
         }
         out.writeEndArray();
@@ -174,19 +221,25 @@ final class JsonPrinter {
 
     private void printNumber(FieldLayout field, long bits) throws IOException, Mismatch {
         requireRoom(0);
-        switch (field.type) {
+        FieldDescriptor.Type type = field.shownAs.getType();
+        switch (type) {
             case BOOL -> out.writeBoolean(bits != 0);
             // Jackson quotes NaN and the infinities, as the mapping demands.
             case FLOAT -> out.writeNumber(Float.intBitsToFloat((int) bits));
             case DOUBLE -> out.writeNumber(Double.longBitsToDouble(bits));
             case ENUM -> printEnum(field, (int) bits);
-            case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> out.writeString(integer(field.type, bits));
-            default -> out.writeNumber(integer(field.type, bits));
+            case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> {
+                if (isTyped) out.writeNumber(integer(type, bits));
+                else out.writeString(integer(type, bits));
+            }
+            default -> out.writeNumber(integer(type, bits));
         }
     }
 
     private void printEnum(FieldLayout field, int number) throws IOException {
-        EnumValueDescriptor constant = field.descriptor.getEnumType().findValueByNumber(number);
+        EnumValueDescriptor constant = field.shownAs.getEnumType().findValueByNumber(number);
+        if (constant == null && field.type == FieldDescriptor.Type.ENUM)
+            constant = field.descriptor.getEnumType().findValueByNumber(number);
         if (WellKnownType.isNullValue(field)) out.writeNull();
         else if (constant == null) out.writeNumber(number);
         else out.writeString(constant.getName());

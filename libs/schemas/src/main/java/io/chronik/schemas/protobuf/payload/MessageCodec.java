@@ -16,9 +16,13 @@ record MessageCodec(MessageLayout layout, MessageLayouts layouts) implements Pay
 
     @Override
     public String toJson(ByteBuffer payload) throws InvalidPayloadException {
+        return print(payload, false);
+    }
+
+    String print(ByteBuffer payload, boolean isTyped) throws InvalidPayloadException {
         validate(payload);
         try {
-            return JsonPrinter.print(MessageView.of(layout, payload, 0), layouts);
+            return JsonPrinter.print(MessageView.of(layout, payload, 0), layouts, isTyped);
         } catch (Mismatch e) {
             throw e.in(layout);
         }

@@ -24,7 +24,27 @@ final class MessageLayouts {
 
     MessageLayout of(Descriptor message) {
         MessageLayout known = layouts.get(message);
-        return known != null ? known : layouts.computeIfAbsent(message, _ -> new MessageLayout(message, this));
+        return known != null
+                ? known
+                : layouts.computeIfAbsent(message, _ -> new MessageLayout(message, List.of(), (type, _) -> of(type)));
+    }
+
+    /// The layouts of messages that later versions of the file have too. They live as long as their reader.
+    static final class Resolved {
+        private record Versions(Descriptor message, List<Descriptor> later) {}
+
+        private final MessageLayouts plain;
+        private final Map<Versions, MessageLayout> layouts = new ConcurrentHashMap<>();
+
+        Resolved(MessageLayouts plain) {
+            this.plain = plain;
+        }
+
+        MessageLayout of(Descriptor message, List<Descriptor> later) {
+            if (later.isEmpty() || WellKnownType.of(message) != WellKnownType.NONE) return plain.of(message);
+            return layouts.computeIfAbsent(
+                    new Versions(message, later), _ -> new MessageLayout(message, later, this::of));
+        }
     }
 
     /// The type of an `Any`. The URL is only a name, and is never fetched.

@@ -51,6 +51,17 @@ enum WellKnownType {
         return TYPES.keySet();
     }
 
+    /// Whether this is the message in which Kafka Connect's Protobuf converter writes a decimal.
+    static boolean isDecimal(MessageLayout layout) {
+        FieldLayout unscaled = layout.find(1);
+        FieldLayout scale = layout.find(3);
+        return layout.descriptor().getFullName().equals("confluent.type.Decimal")
+                && unscaled != null
+                && unscaled.type == FieldDescriptor.Type.BYTES
+                && scale != null
+                && scale.type == FieldDescriptor.Type.INT32;
+    }
+
     static boolean isNullValue(FieldLayout field) {
         return field.type == FieldDescriptor.Type.ENUM
                 && field.descriptor.getEnumType().equals(NullValue.getDescriptor());

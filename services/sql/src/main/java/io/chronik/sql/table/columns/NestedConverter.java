@@ -125,7 +125,7 @@ public final class NestedConverter {
                         .map(NestedConverter::label)
                         .toList(),
                 members.stream()
-                        .map(member -> member.defaultJson().getBytes(StandardCharsets.UTF_8))
+                        .map(member -> "null".getBytes(StandardCharsets.UTF_8))
                         .toList());
     }
 

@@ -67,7 +67,7 @@ public final class ScalarConverter {
                 yield in[start] == 't' || in[start] == 'f' ? Fit.FITS : Fit.MISMATCH;
             }
             case LONG -> toLong(in, start, end);
-            case DOUBLE -> toDouble(in, start, end);
+            case DOUBLE, NUMBER -> toDouble(in, start, end);
             case DATE -> toTime(IsoTime.Form.DATE, in, start, end);
             case LOCAL_TIMESTAMP -> toTime(IsoTime.Form.LOCAL_TIMESTAMP, in, start, end);
             case TIMESTAMP -> toTime(IsoTime.Form.TIMESTAMP, in, start, end);

@@ -45,7 +45,7 @@ public final class SqlTypes {
         return switch (scalar) {
             case BOOLEAN -> Transport.BOOLEAN;
             case LONG, DATE, LOCAL_TIMESTAMP, TIMESTAMP -> Transport.BIGINT;
-            case DOUBLE -> Transport.DOUBLE;
+            case DOUBLE, NUMBER -> Transport.DOUBLE;
             case UNKNOWN, ANY, STRING, LATIN1_BYTES, BASE64_BYTES, TIME -> Transport.VARCHAR;
         };
     }
@@ -109,6 +109,7 @@ public final class SqlTypes {
                     case ANY -> "JSON";
                     case BOOLEAN, DOUBLE, DATE, TIME -> scalar.name();
                     case LONG -> "BIGINT";
+                    case NUMBER -> "DOUBLE";
                     case LATIN1_BYTES, BASE64_BYTES -> isForParsing ? "VARCHAR" : "BLOB";
                     case LOCAL_TIMESTAMP -> "TIMESTAMP";
                     case TIMESTAMP -> "TIMESTAMP WITH TIME ZONE";

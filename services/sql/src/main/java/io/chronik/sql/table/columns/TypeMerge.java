@@ -31,7 +31,7 @@ final class TypeMerge {
             case MapOf map -> new MapOf(simplify(map.value()));
             case Struct struct ->
                 new Struct(struct.members().stream()
-                        .map(member -> new Member(member.name(), simplify(member.type()), member.defaultJson()))
+                        .map(member -> new Member(member.name(), simplify(member.type())))
                         .toList());
             case Union union ->
                 union.branches().stream().map(TypeMerge::simplify).reduce(Scalar.UNKNOWN, TypeMerge::both);
@@ -66,13 +66,7 @@ final class TypeMerge {
         Map<String, Member> members = new LinkedHashMap<>();
         a.members().forEach(member -> members.put(member.name(), member));
         for (Member member : b.members()) {
-            members.merge(
-                    member.name(),
-                    member,
-                    (x, y) -> new Member(
-                            x.name(),
-                            merge(x.type(), y.type(), prefersB),
-                            y.defaultJson().equals("null") ? x.defaultJson() : y.defaultJson()));
+            members.merge(member.name(), member, (x, y) -> new Member(x.name(), merge(x.type(), y.type(), prefersB)));
         }
         return new Struct(List.copyOf(members.values()));
     }

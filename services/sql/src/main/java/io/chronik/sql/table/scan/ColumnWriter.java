@@ -46,7 +46,7 @@ final class ColumnWriter {
         type = column.type();
         transport = SqlTypes.transport(type);
         isScalar = type instanceof DataType.Scalar || type instanceof DataType.Decimal;
-        absent = column.member().defaultJson().getBytes(StandardCharsets.UTF_8);
+        absent = "null".getBytes(StandardCharsets.UTF_8);
         mismatchReason = isScalar ? column.sqlType() : "the nested type";
     }
 

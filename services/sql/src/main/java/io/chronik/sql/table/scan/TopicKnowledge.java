@@ -49,7 +49,12 @@ final class TopicKnowledge {
 
     void declare(SchemaId id, List<Integer> messagePath, ParsedSchema schema) {
         Message message = new Message(id, messagePath);
-        if (!declared.contains(message) && declared.add(message)) shape.declare(schema.dataType(messagePath));
+        try {
+            if (!declared.contains(message) && declared.add(message))
+                shape.declare(schema.typedReader(messagePath, List.of()).dataType());
+        } catch (io.chronik.schemas.InvalidPayloadException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     List<SchemaId> schemaIds() {
