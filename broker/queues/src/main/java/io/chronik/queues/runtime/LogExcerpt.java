@@ -50,17 +50,18 @@ final class LogExcerpt implements AutoCloseable {
         }
 
         /// Throws `OffsetOutOfRange`, `NotLoaded`, [LogDamaged] or [LogFailure].
-        private LogSlice slice() {
-            return log.read(offset, endOffset, usableBytes(), true);
-        }
-
         /// A read from a file verifies all its batches, so it takes no more than one excerpt can hold.
-        private int usableBytes() {
+        private LogSlice slice() {
             int wantedBytes = withRecords ? Math.min(maxBytes, MAX_SCANNED_BYTES) : maxBytes;
-            if (wantedBytes <= MAX_COPIED_BYTES || log.isInMemory(offset)) return wantedBytes;
+            if (wantedBytes <= MAX_COPIED_BYTES || log.isInMemory(offset))
+                return log.read(offset, endOffset, wantedBytes, true);
+            // It stays open for the second read. A full cache of the object store would otherwise evict its block.
             try (LogSlice first = log.read(offset, endOffset, 0, true)) {
-                if (first.sizeBytes() < SMALL_BATCH_BYTES) return MAX_COPIED_BYTES;
-                return Math.clamp((long) MAX_HEADERS * first.sizeBytes(), 0, Math.min(wantedBytes, MAX_VERIFIED_BYTES));
+                int usableBytes = first.sizeBytes() < SMALL_BATCH_BYTES
+                        ? MAX_COPIED_BYTES
+                        : Math.clamp(
+                                (long) MAX_HEADERS * first.sizeBytes(), 0, Math.min(wantedBytes, MAX_VERIFIED_BYTES));
+                return log.read(offset, endOffset, usableBytes, true);
             }
         }
 
