@@ -33,6 +33,10 @@ final class ReplicaState {
     private RemotePart remote = RemotePart.NONE;
     private long highWatermark;
 
+    /// A start offset from the metadata that a full disk has kept the log from storing; otherwise 0. Clients do not
+    /// see the records below it.
+    private long unstoredStartOffset;
+
     /// The leader epoch in which the high watermark last advanced.
     private int highWatermarkEpoch;
 
@@ -103,9 +107,12 @@ final class ReplicaState {
 
     /// The same for the copy that is about to replace a served one. The end of tiering can delete uploaded records.
     void adoptStartOf(RemotePart next) {
-        if (!remote.isServed()) return;
-        long startOffset = Math.max(remote.startOffset(), Math.min(next.startOffset(), remote.endOffset()));
-        log.advanceStartOffset(Math.min(startOffset, highWatermark));
+        if (remote.isServed()) {
+            long startOffset = Math.max(remote.startOffset(), Math.min(next.startOffset(), remote.endOffset()));
+            unstoredStartOffset = Math.min(startOffset, highWatermark);
+        }
+        if (unstoredStartOffset > 0) log.advanceStartOffset(Math.min(unstoredStartOffset, highWatermark));
+        unstoredStartOffset = 0;
     }
 
     /// How far the local log may be deleted. The producers of unseen batches can still retry them as long as the
@@ -297,7 +304,9 @@ final class ReplicaState {
                 highWatermark,
                 log.lastStableOffset(highWatermark),
                 servesLatest,
-                log.view(),
+                remote.isServed() || unstoredStartOffset == 0
+                        ? log.view()
+                        : log.view().from(Math.min(unstoredStartOffset, highWatermark)),
                 remote,
                 isTiered(),
                 log.start(),

@@ -23,4 +23,14 @@ class CombinedSimulationTest {
         assertThat(results)
                 .anyMatch(result -> result.wasUndeleted() && result.expiredCount() > 0 && result.finishedCount() > 20);
     }
+
+    @Test
+    void twoQueuePartitionsReadFromTheObjectStoreThroughACacheOfOneBlock() {
+        assertThat(CombinedSimulation.run(3_001_395).finishedCount()).isPositive();
+    }
+
+    @Test
+    void deletedRecordsStayDeletedIfTieringEndsWhileTheNextLeadersDiskIsFull() {
+        assertThat(CombinedSimulation.run(3_002_581).finishedCount()).isPositive();
+    }
 }
