@@ -46,7 +46,8 @@ public final class TransactionsFeature implements Feature {
                 () -> transactions.get().coordinator());
         coordinators.verifyTransactionsWith(
                 (writer, partitions, adds) -> transactions.get().client().ask(writer, partitions, adds));
-        coordinators.pauseCommitsWith(durationMs -> transactions.get().commits().pause(durationMs));
+        coordinators.pauseCommitsWith(
+                (holder, durationMs) -> transactions.get().commits().pause(holder, durationMs));
         ApiHandler handler = request -> transactions.get().handle(request);
         TransactionAuthorization.all().forEach(authorization -> {
             ApiKeys api = authorization.api();

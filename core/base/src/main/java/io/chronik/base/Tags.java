@@ -20,6 +20,7 @@ public final class Tags {
     public static final int SQL = 30_100;
     public static final int PARQUET_COPIES = 30_103;
     public static final int TIME_LIMITS = 30_106;
+    public static final int QUERY_CUT = 30_107;
     public static final int SEARCH = 30_110;
     public static final int SCRUB = 30_122;
     public static final int HOLDS = 30_161;
@@ -34,6 +35,7 @@ public final class Tags {
     public static final int PEER_BACKUP = 30_085;
     public static final int PEER_STORAGE_STATUS = 30_091;
     public static final int PEER_LEADER_LOGS = 30_104;
+    public static final int PEER_QUERY_CUT = 30_108;
     public static final int PEER_SEARCH = 30_111;
     public static final int PEER_COMPARISON = 30_123;
     public static final int PEER_REPAIR = 30_130;

@@ -22,6 +22,8 @@ public sealed interface DataType {
         /// A number, or the string `NaN`, `Infinity` or `-Infinity`.
         DOUBLE,
         STRING,
+        /// Strings, numbers and booleans that have no other type in common, each as its text.
+        MIXED,
         /// A string with one character for each byte.
         LATIN1_BYTES,
         BASE64_BYTES,
@@ -29,7 +31,11 @@ public sealed interface DataType {
         TIME,
         /// ISO 8601 without an offset.
         LOCAL_TIMESTAMP,
-        TIMESTAMP
+        TIMESTAMP,
+        /// Like [#TIME], with digits beyond microseconds. The same goes for the two that follow.
+        NANO_TIME,
+        NANO_LOCAL_TIMESTAMP,
+        NANO_TIMESTAMP
     }
 
     record Decimal(int precision, int scale) implements DataType {}

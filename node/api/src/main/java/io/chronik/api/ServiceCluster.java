@@ -3,6 +3,7 @@ package io.chronik.api;
 import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.api.client.InternalClient;
 import io.chronik.api.memory.ServiceMemory;
+import io.chronik.api.records.CommitPause;
 import io.chronik.api.records.LocalReplicas;
 import io.chronik.api.request.ServiceRequests;
 import io.chronik.metadata.source.ClusterMetadata;
@@ -22,6 +23,8 @@ public interface ServiceCluster {
     ClusterMetadata metadata();
 
     LocalReplicas replicas();
+
+    CommitPause commits();
 
     /// Connections to the other nodes.
     PeerNetwork peers();

@@ -10,6 +10,8 @@ import io.chronik.base.Tags;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.sql.copies.node.ParquetCopies;
+import io.chronik.sql.cut.CutPeers;
+import io.chronik.sql.cut.CutService;
 import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
 import io.chronik.sql.node.QueryMetrics;
@@ -69,6 +71,8 @@ public final class SqlFeature implements Service {
         guard().onDisabled(processes::close);
         Extensions.serve(context, Tags.SQL, () -> new SqlService(guardedQueries()));
         Extensions.serve(context, Tags.TIME_LIMITS, () -> new TimeLimitService(context));
+        Extensions.serve(context, Tags.QUERY_CUT, () -> new CutService(context));
+        Extensions.servePeers(context.apis(), Tags.PEER_QUERY_CUT, request -> new CutPeers(context).respond(request));
         QueryHolds holds = new QueryHolds(context, queries);
         context.replicas().addHoldSource(holds);
         Extensions.servePeers(context.apis(), Tags.PEER_QUERY_HOLDS, holds::respondToPeer);

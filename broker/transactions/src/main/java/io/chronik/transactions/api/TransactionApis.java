@@ -1,5 +1,6 @@
 package io.chronik.transactions.api;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
@@ -9,7 +10,6 @@ import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.partitions.PartitionRegistry;

@@ -1,11 +1,13 @@
 package io.chronik.transactions.coordinator;
 
-import io.chronik.server.coordinator.CommitPause;
+import io.chronik.api.records.CommitPause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
@@ -19,30 +21,34 @@ final class CommitGate {
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private final Map<String, Long> lastCommitMsByTopic = new HashMap<>();
     private long commitCount;
-    private boolean isClosed;
+    private final Set<Integer> holders = new HashSet<>();
 
     CommitGate(CoordinatorTimer<CoordinatorRecord> timer) {
         this.timer = timer;
     }
 
-    /// It opens by itself, because the controller that closed it may be gone.
-    void closeFor(long durationMs) {
-        isClosed = true;
-        timer.schedule("commit pause", durationMs, TimeUnit.MILLISECONDS, true, () -> {
-            open();
+    /// It opens by itself, because the node that closed it may be gone.
+    void closeFor(int holder, long durationMs) {
+        holders.add(holder);
+        timer.schedule("commit pause " + holder, durationMs, TimeUnit.MILLISECONDS, true, () -> {
+            release(holder);
             return new CoordinatorResult<>(List.of());
         });
     }
 
+    void release(int holder) {
+        if (holders.remove(holder) && holders.isEmpty()) open();
+    }
+
     void open() {
-        isClosed = false;
+        holders.clear();
         List<CompletableFuture<Void>> released = List.copyOf(waiting);
         waiting.clear();
         released.forEach(commit -> commit.complete(null));
     }
 
     boolean holdsBack(Transaction next) {
-        return isClosed && isCommitting(next);
+        return !holders.isEmpty() && isCommitting(next);
     }
 
     CompletableFuture<Void> whenOpen() {

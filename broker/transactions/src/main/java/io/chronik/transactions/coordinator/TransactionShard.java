@@ -1,8 +1,8 @@
 package io.chronik.transactions.coordinator;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.transactions.coordinator.Decision.Answer;
 import io.chronik.transactions.coordinator.Decision.Change;
 import io.chronik.transactions.coordinator.Decision.EndFirst;
@@ -225,9 +225,9 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         return all;
     }
 
-    CommitPause.Shard pauseCommits(long durationMs, int partition, int leaderEpoch) {
-        if (durationMs > 0) gate.closeFor(durationMs);
-        else gate.open();
+    CommitPause.Shard pauseCommits(int holder, long durationMs, int partition, int leaderEpoch) {
+        if (durationMs > 0) gate.closeFor(holder, durationMs);
+        else gate.release(holder);
         return gate.describe(partition, leaderEpoch, transactions.values(), time.milliseconds());
     }
 

@@ -1,12 +1,12 @@
 package io.chronik.transactions.coordinator;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.response.ErrorResponses;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.coordinator.Results;
 import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
@@ -171,12 +171,13 @@ final class TransactionShards implements CoordinatorShards {
         });
     }
 
-    List<CompletableFuture<CommitPause.Shard>> pauseCommits(long durationMs) {
+    List<CompletableFuture<CommitPause.Shard>> pauseCommits(int holder, long durationMs) {
         List<CompletableFuture<CommitPause.Shard>> shards = new ArrayList<>();
         epochs.forEach((partition, epoch) -> shards.add(runtime.scheduleWriteOperation(
                 "pause",
                 new TopicPartition(topic, partition),
-                shard -> new CoordinatorResult<>(List.of(), shard.pauseCommits(durationMs, partition, epoch)))));
+                shard ->
+                        new CoordinatorResult<>(List.of(), shard.pauseCommits(holder, durationMs, partition, epoch)))));
         return shards;
     }
 

@@ -1,11 +1,11 @@
 package io.chronik.transactions.coordinator;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.RuntimeThreads;
-import io.chronik.server.coordinator.CommitPause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,8 +131,8 @@ public final class Transactions {
     }
 
     /// See [CommitPause#pause].
-    public List<CompletableFuture<CommitPause.Shard>> pauseCommits(long durationMs) {
-        return coordinator.started() ? coordinator.shards().pauseCommits(durationMs) : List.of();
+    public List<CompletableFuture<CommitPause.Shard>> pauseCommits(int holder, long durationMs) {
+        return coordinator.started() ? coordinator.shards().pauseCommits(holder, durationMs) : List.of();
     }
 
     /// Empty when the id is not known.

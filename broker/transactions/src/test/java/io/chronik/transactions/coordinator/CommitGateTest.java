@@ -2,7 +2,7 @@ package io.chronik.transactions.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.coordinator.CommitPause;
+import io.chronik.api.records.CommitPause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,7 +11,10 @@ class CommitGateTest {
     private final TransactionNode node = new TransactionNode();
 
     private CommitPause.Shard pause(long durationMs) {
-        return node.transactions.pauseCommits(durationMs).getFirst().join();
+        return node.transactions
+                .pauseCommits(CommitPause.BACKUP, durationMs)
+                .getFirst()
+                .join();
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.chronik.admin.scan;
 
 import static java.util.Objects.requireNonNull;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
+import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -37,6 +39,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster as a Kafka client, from the leaders of the partitions. It connects on first use, and has one
 /// connection to a node for each thread that reads from it at the same time.
@@ -45,6 +48,7 @@ public final class ClusterSource implements TopicSource {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final int FETCH_WAIT_MS = 200;
+    private static final int TAIL_FETCH_BYTES = 1 << 20;
     private static final double FIRST_GUESS_BYTES = 64;
     private static final Comparator<OffsetRange> ORDER =
             Comparator.comparingInt(OffsetRange::partition).thenComparingLong(OffsetRange::start);
@@ -56,6 +60,9 @@ public final class ClusterSource implements TopicSource {
     private final RegistryClient registry;
     private final SchemaCache schemas = new SchemaCache();
     private final Map<Uuid, Double> bytesPerOffset = new ConcurrentHashMap<>();
+
+    /// Of the topics whose ends are fixed, by partition.
+    private final Map<Uuid, Map<Integer, OpenTail>> tails = new ConcurrentHashMap<>();
 
     /// `properties` are admin client properties.
     public ClusterSource(Map<String, Object> properties) {
@@ -86,7 +93,7 @@ public final class ClusterSource implements TopicSource {
 
     @Override
     public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
-        Map<Integer, Long> ends = offsets(topic, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+        Map<Integer, Long> ends = ends(topic, partitions);
         Map<Integer, Long> starts = offsets(topic, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
         return ends.entrySet().stream()
                 .map(end -> new OffsetRange(
@@ -94,6 +101,60 @@ public final class ClusterSource implements TopicSource {
                         Math.min(end.getValue(), requireNonNull(starts.get(end.getKey()))),
                         end.getValue()))
                 .toList();
+    }
+
+    private Map<Integer, Long> ends(SourceTopic topic, Collection<Integer> partitions) {
+        long latest = ListOffsetsRequest.LATEST_TIMESTAMP;
+        Map<Integer, OpenTail> fixed = tails.get(topic.id());
+        if (fixed == null) return offsets(topic, partitions, latest, READ_COMMITTED);
+        List<Integer> missing = partitions.stream()
+                .filter(partition -> !fixed.containsKey(partition))
+                .toList();
+        if (!missing.isEmpty()) {
+            // In this order, every transaction that is open at the high watermark began above the stable offset.
+            Map<Integer, Long> stable = offsets(topic, missing, latest, READ_COMMITTED);
+            offsets(topic, missing, latest, READ_UNCOMMITTED)
+                    .forEach((partition, end) -> fixed.putIfAbsent(
+                            partition,
+                            new OpenTail(new OffsetRange(
+                                    partition, Math.min(end, requireNonNull(stable.get(partition))), end))));
+        }
+        Map<Integer, Long> ends = new TreeMap<>();
+        for (int partition : partitions)
+            ends.put(partition, requireNonNull(fixed.get(partition)).range.end());
+        return ends;
+    }
+
+    @Override
+    public Cut cut(List<SourceTopic> topics, boolean needsEnds) {
+        Cut.Request wanted =
+                new Cut.Request(topics.stream().map(SourceTopic::name).toList(), needsEnds);
+        Cut cut = retries.run("the end offsets", () -> {
+            var request = new DescribeClusterRequest.Builder(Cut.EXTENSION.request(wanted));
+            var response = ((DescribeClusterResponse) connections.sendToAny(request)).data();
+            NodeClient.check(response.errorCode(), response.errorMessage(), "the end offsets");
+            return Cut.EXTENSION.responseIn(response).orElse(Cut.NONE);
+        });
+        if (!needsEnds) return cut;
+        topics.forEach(topic -> tails.put(topic.id(), new ConcurrentHashMap<>()));
+        for (Cut.End end : cut.ends()) {
+            Map<Integer, OpenTail> fixed = tails.get(end.topicId());
+            if (fixed != null)
+                fixed.put(
+                        end.partition(),
+                        new OpenTail(new OffsetRange(end.partition(), end.stableOffset(), end.highWatermark())));
+        }
+        return cut;
+    }
+
+    @Override
+    public long stableOffset(SourceTopic topic, int partition) {
+        OpenTail tail = tailOf(topic, partition);
+        return tail == null ? Long.MAX_VALUE : tail.range.start();
+    }
+
+    private @Nullable OpenTail tailOf(SourceTopic topic, int partition) {
+        return tails.getOrDefault(topic.id(), Map.of()).get(partition);
     }
 
     @Override
@@ -152,11 +213,27 @@ public final class ClusterSource implements TopicSource {
         // A fetch has no end offset, so its size has to keep it from reading far past a short range.
         double neededBytes = (range.end() - range.start()) * bytesPerOffset.getOrDefault(topic.id(), FIRST_GUESS_BYTES);
         int fetchBytes = (int) Math.max(1, Math.min(maxBytes, neededBytes));
-        PartitionSource.Chunk chunk = retries.run(
-                topic.name() + "-" + range.partition(),
-                () -> leaders.using(topic, () -> fetch(topic, range, fetchBytes)));
+        OpenTail tail = tailOf(topic, range.partition());
+        boolean isStable = tail == null || range.start() < tail.range.start();
+        PartitionSource.Chunk chunk = fetch(topic, range, fetchBytes, isStable ? READ_COMMITTED : READ_UNCOMMITTED);
         learnSize(topic, chunk.batches());
-        return new RecordCursor(topic.name(), range, chunk);
+        if (tail == null) return new RecordCursor(topic.name(), range, chunk);
+        // The response can go on with transactions that were committed after the cut.
+        if (isStable) return new RecordCursor(topic.name(), range.before(tail.range.start()), chunk);
+        return new RecordCursor(
+                topic.name(),
+                range,
+                tail.committed(
+                        chunk,
+                        range.start(),
+                        offset -> fetch(topic, tail.range.from(offset), TAIL_FETCH_BYTES, READ_UNCOMMITTED)
+                                .batches()));
+    }
+
+    private PartitionSource.Chunk fetch(SourceTopic topic, OffsetRange range, int maxBytes, IsolationLevel isolation) {
+        return retries.run(
+                topic.name() + "-" + range.partition(),
+                () -> leaders.using(topic, () -> fetchOnce(topic, range, maxBytes, isolation)));
     }
 
     private void learnSize(SourceTopic topic, MemoryRecords batches) {
@@ -186,6 +263,11 @@ public final class ClusterSource implements TopicSource {
     }
 
     private Map<Integer, Long> offsets(SourceTopic topic, Collection<Integer> partitions, long timestamp) {
+        return offsets(topic, partitions, timestamp, tails.containsKey(topic.id()) ? READ_UNCOMMITTED : READ_COMMITTED);
+    }
+
+    private Map<Integer, Long> offsets(
+            SourceTopic topic, Collection<Integer> partitions, long timestamp, IsolationLevel isolation) {
         Map<Integer, Long> offsets = new TreeMap<>();
         return retries.run(
                 "the topic " + topic.name(),
@@ -194,17 +276,22 @@ public final class ClusterSource implements TopicSource {
                             .filter(partition -> !offsets.containsKey(partition))
                             .distinct()
                             .collect(Collectors.groupingBy(partition -> leaders.of(topic, partition)))
-                            .forEach((leader, led) -> listOffsets(leader, topic, led, timestamp, offsets));
+                            .forEach((leader, led) -> listOffsets(leader, topic, led, timestamp, isolation, offsets));
                     return offsets;
                 }));
     }
 
     private void listOffsets(
-            Node leader, SourceTopic topic, List<Integer> partitions, long timestamp, Map<Integer, Long> into) {
+            Node leader,
+            SourceTopic topic,
+            List<Integer> partitions,
+            long timestamp,
+            IsolationLevel isolation,
+            Map<Integer, Long> into) {
         List<TopicPartition> asked = partitions.stream()
                 .map(partition -> new TopicPartition(topic.name(), partition))
                 .toList();
-        for (var found : LeaderRequest.offsets(asked, timestamp, READ_COMMITTED)
+        for (var found : LeaderRequest.offsets(asked, timestamp, isolation)
                 .send(connections, leader)
                 .values()) {
             NodeClient.check(found.errorCode(), null, "partition " + found.partitionIndex());
@@ -212,11 +299,12 @@ public final class ClusterSource implements TopicSource {
         }
     }
 
-    private PartitionSource.Chunk fetch(SourceTopic topic, OffsetRange range, int maxBytes) {
+    private PartitionSource.Chunk fetchOnce(
+            SourceTopic topic, OffsetRange range, int maxBytes, IsolationLevel isolation) {
         var partition = new TopicIdPartition(topic.id(), range.partition(), topic.name());
         try {
             PartitionSource.Chunk chunk = LeaderRequest.fetch(
-                            partition, range.start(), maxBytes, READ_COMMITTED, FETCH_WAIT_MS)
+                            partition, range.start(), maxBytes, isolation, FETCH_WAIT_MS)
                     .send(connections, leaders.of(topic, range.partition()))
                     .orElseThrow(() -> new OffsetOutOfRangeException("offset " + range.start()
                             + " is no longer in the log; retention or a deletion has removed it"))

@@ -23,6 +23,19 @@ public interface TopicSource extends AutoCloseable {
     /// committed record that was acknowledged before the call.
     List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions);
 
+    /// Fixes the ends that [#ranges] returns for these topics from now on. They are high watermarks, and a transaction
+    /// that is open there stays invisible without holding back other records.
+    ///
+    /// @param needsEnds false to ask only which topics are compacted
+    default Cut cut(List<SourceTopic> topics, boolean needsEnds) {
+        return Cut.NONE;
+    }
+
+    /// The offset below which no transaction was open at the [#cut].
+    default long stableOffset(SourceTopic topic, int partition) {
+        return Long.MAX_VALUE;
+    }
+
     /// The offset of the first committed or aborted record whose timestamp is at least `timestampMs`.
     OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs);
 

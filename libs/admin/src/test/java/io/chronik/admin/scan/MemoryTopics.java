@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryTopics implements TopicSource {
     private final Map<String, SourceTopic> topics = new TreeMap<>();
     private final Map<TopicPartition, Log> logs = new HashMap<>();
+    private final Set<String> compacted = new HashSet<>();
     private final AtomicLong bytesRead = new AtomicLong();
     private volatile RegistryTransport registry = _ -> RegistryResponse.error(404, "there are no subjects");
 
@@ -74,6 +76,7 @@ public final class MemoryTopics implements TopicSource {
 
     /// Removes the batch that ends with this offset, as compaction does.
     public synchronized void removeBatch(String topic, int partition, long lastOffset) {
+        compacted.add(topic);
         log(topic, partition).batchesByLastOffset.remove(lastOffset);
     }
 
@@ -115,6 +118,17 @@ public final class MemoryTopics implements TopicSource {
                 .sorted()
                 .map(index -> new OffsetRange(index, log(topic.name(), index).start, log(topic.name(), index).end))
                 .toList();
+    }
+
+    @Override
+    public synchronized Cut cut(List<SourceTopic> wanted, boolean needsEnds) {
+        return new Cut(
+                List.of(),
+                wanted.stream()
+                        .filter(topic -> !compacted.contains(topic.name()))
+                        .map(SourceTopic::id)
+                        .toList(),
+                Optional.empty());
     }
 
     @Override

@@ -63,6 +63,8 @@ public interface PeerNetwork extends AutoCloseable {
         HOLDS,
         /// Asks which topics a node's queries are reading.
         QUERY_HOLDS,
+        /// Pauses commits and reads end offsets for a query.
+        QUERY_CUT,
         /// Asks a leader whether its logs have changed in a way that Parquet copies must follow.
         PARQUET_COPIES,
         /// Asks which clients a node has seen.

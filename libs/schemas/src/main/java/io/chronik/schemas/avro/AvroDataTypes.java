@@ -10,7 +10,7 @@ import java.util.Set;
 
 /// Describes what [AvroToJson] writes.
 final class AvroDataTypes {
-    private final Set<AvroType> enclosing = new HashSet<>();
+    private final Set<String> enclosing = new HashSet<>();
     private int fieldsLeft = DataType.MAX_FIELDS;
 
     private AvroDataTypes() {}
@@ -62,14 +62,14 @@ final class AvroDataTypes {
     }
 
     private DataType record(AvroType record, int depth) {
-        if (fieldsLeft <= 0 || !enclosing.add(record)) return Scalar.ANY;
+        if (fieldsLeft <= 0 || !enclosing.add(record.schema().getFullName())) return Scalar.ANY;
         fieldsLeft -= 1 + record.fields().size();
         List<Member> members = new ArrayList<>();
         for (AvroType.Field field : record.fields())
             members.add(new Member(field.name(), describe(field.type(), depth + 1)));
         for (AvroType.Default field : record.defaults())
             members.add(new Member(field.name(), describe(field.type(), depth + 1)));
-        enclosing.remove(record);
+        enclosing.remove(record.schema().getFullName());
         return new DataType.Struct(members);
     }
 }

@@ -52,7 +52,7 @@ public sealed interface ConnectType {
     record FixedScale(int precision, int scale) implements ConnectType {
         @Override
         public DataType dataType() {
-            return precision > 0 ? new DataType.Decimal(precision, scale) : Scalar.NUMBER;
+            return new DataType.Decimal(precision > 0 ? precision : Integer.MAX_VALUE, scale);
         }
     }
 

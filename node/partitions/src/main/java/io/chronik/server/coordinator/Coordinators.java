@@ -1,5 +1,6 @@
 package io.chronik.server.coordinator;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
@@ -43,7 +44,7 @@ public final class Coordinators implements AutoCloseable {
     private final Map<String, TransactionParticipant> participants = new ConcurrentHashMap<>();
     private volatile TransactionVerifier.Coordinators transactions =
             (_, _, _) -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
-    private volatile CommitPause commits = _ -> List.of();
+    private volatile CommitPause commits = (_, _) -> List.of();
     private volatile Supplier<ShareStateAdmin> shareStates = () -> {
         throw new UnsupportedVersionException("This node has no share coordinator.");
     };

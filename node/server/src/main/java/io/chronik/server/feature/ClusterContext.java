@@ -2,6 +2,7 @@ package io.chronik.server.feature;
 
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.client.InternalClient;
+import io.chronik.api.records.CommitPause;
 import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.InternalTopics;
@@ -44,6 +45,11 @@ public record ClusterContext(
         var topic =
                 InternalTopics.define(internalTopic, node().config().settings().set());
         return new InternalTopicCreator(metadata, topic).ensureExists();
+    }
+
+    @Override
+    public CommitPause commits() {
+        return coordinators.commits();
     }
 
     public CoordinatorTime coordinatorTime() {

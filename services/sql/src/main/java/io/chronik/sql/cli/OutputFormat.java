@@ -13,6 +13,7 @@ enum OutputFormat {
     json,
     jsonl,
     csv,
+    csv_exact,
     parquet;
 
     /// Empty for a table.
@@ -22,13 +23,19 @@ enum OutputFormat {
             case json -> Optional.of(ResultFormat.JSON);
             case jsonl -> Optional.of(ResultFormat.JSON_LINES);
             case csv -> Optional.of(ResultFormat.CSV);
+            case csv_exact -> Optional.of(ResultFormat.EXACT_CSV);
             case parquet -> Optional.of(ResultFormat.PARQUET);
         };
     }
 
+    @Override
+    public String toString() {
+        return name().replace('_', '-');
+    }
+
     static Optional<OutputFormat> named(String name) {
         return Stream.of(values())
-                .filter(format -> format.name().equalsIgnoreCase(name))
+                .filter(format -> format.toString().equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -71,9 +71,10 @@ public final class SqlCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output", "--format"},
-            paramLabel = "table|json|jsonl|csv|parquet",
+            paramLabel = "table|json|jsonl|csv|csv-exact|parquet",
             description = "The output format (default: the extension of -O, or table). json is one document with the"
-                    + " columns, rows and statistics; jsonl has one object per row.")
+                    + " columns, rows and statistics; jsonl has one object per row. csv puts an apostrophe before text"
+                    + " that a spreadsheet would run as a formula, and csv-exact does not.")
     private @Nullable OutputFormat format;
 
     @Option(
@@ -123,7 +124,9 @@ public final class SqlCommand extends BaseCommand {
                 : query;
         List<ScriptStatement> statements = SqlScript.of(text).statements();
         if (statements.isEmpty()) throw usage("the query is empty");
-        if (statements.size() > 1 && (format() == OutputFormat.csv || format() == OutputFormat.parquet))
+        if (statements.size() > 1
+                && (List.of(OutputFormat.csv, OutputFormat.csv_exact, OutputFormat.parquet)
+                        .contains(format())))
             throw usage("-o " + format() + " holds one result, but there are " + statements.size() + " statements");
         return statements;
     }

@@ -30,7 +30,7 @@ final class SqlShell {
               \\d           list the topics
               \\d TOPIC     list the columns of a topic
               \\x           switch between rows and one value per line
-              \\o FORMAT    print results as table, json, jsonl or csv
+              \\o FORMAT    print results as table, json, jsonl, csv or csv-exact
               \\q           quit (also Ctrl-D)""";
 
     private final QueryRunner runner;
@@ -129,7 +129,8 @@ final class SqlShell {
                 OutputFormat.named(argument)
                         .filter(named -> named != OutputFormat.parquet)
                         .ifPresentOrElse(
-                                named -> format = named, () -> say("chronik: \\o needs table, json, jsonl or csv"));
+                                named -> format = named,
+                                () -> say("chronik: \\o needs table, json, jsonl, csv or csv-exact"));
             default -> say("chronik: unknown command " + OneLine.of(words[0]) + "; \\? lists the commands");
         }
         return true;

@@ -19,9 +19,14 @@ record BoundQuery(String sql, Rewrite rewrite, QueryParameters parameters, List<
     private static final Pattern SCHEMA =
             Pattern.compile("(" + QueryDatabase.NAME + "\\.)?" + SCHEMA_PREFIX + "\\d+\\.");
 
+    /// Macros around a column reference have this prefix.
+    static final String MACRO_PREFIX = "column_read_as_";
+
+    private static final Pattern MACRO = Pattern.compile(MACRO_PREFIX + "\\w+\\(([^()]*)\\)");
+
     /// For messages, and for the names that DuckDB gives to columns.
     static String withoutSchemas(String text) {
-        return SCHEMA.matcher(text).replaceAll("");
+        return MACRO.matcher(SCHEMA.matcher(text).replaceAll("")).replaceAll("$1");
     }
 
     /// The place in the user's text of a byte of a statement that has [#sql] after `prefix`.

@@ -61,9 +61,13 @@ final class EngineErrors {
         return key.find() ? Optional.of(key.group(1)) : Optional.empty();
     }
 
-    /// Whether a function or a comparison does not accept text.
-    boolean rejectsText() {
-        return type.equals("Binder") && message.contains("VARCHAR");
+    /// Whether other types of the columns could have avoided the error.
+    boolean mayBeFromTypes() {
+        return type.equals("Binder") || type.equals("Conversion");
+    }
+
+    boolean rejectsNanoseconds() {
+        return type.equals("Binder") && message.contains("_NS");
     }
 
     /// Whether a damaged Parquet file could be the cause.
@@ -130,12 +134,16 @@ final class EngineErrors {
     }
 
     static SqlError of(Failure failure) {
-        boolean isDenied = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(10)
-                .anyMatch(AuthorizationException.class::isInstance);
+        boolean isDenied = isCausedBy(failure, AuthorizationException.class);
         return new SqlError(
                 isDenied ? SqlError.Kind.NOT_AUTHORIZED : SqlError.Kind.UNAVAILABLE,
                 String.valueOf(failure.getMessage()));
+    }
+
+    static boolean isCausedBy(Failure failure, Class<? extends Throwable> type) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(10)
+                .anyMatch(type::isInstance);
     }
 
     static String shortened(String text) {

@@ -7,6 +7,7 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.prune.Pruning;
+import io.chronik.sql.syntax.ColumnUses;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.Rewrite;
 import io.chronik.sql.syntax.SqlNames;
@@ -21,8 +22,10 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +43,7 @@ final class QueryBinder {
     private final TableReferences references;
     private final QueryParameters parameters;
     private final TopicCatalog catalog;
+    private Map<String, String> nanosecondNames = Map.of();
     private final Map<TableReferences.Use, TopicNames.Target> targets = new LinkedHashMap<>();
 
     QueryBinder(QueryDatabase database, TopicSource source, TopicTables tables, StatementText text, SqlQuery query)
@@ -51,10 +55,26 @@ final class QueryBinder {
         if (references.uses().size() > MAX_USES)
             throw QueryRejected.notSupported("a query can name tables at most " + MAX_USES + " times");
         parameters = new QueryParameters(statement, query.parameters(), query.output() != SqlQuery.Output.COLUMNS);
+        tables.require(references.mentionedNames());
         catalog = new TopicCatalog(source, tables, database);
         TopicNames names = new TopicNames(source, tables);
         for (TableReferences.Use use : references.uses())
             targets.put(use, names.resolve(use.table().path()));
+    }
+
+    boolean mayStopEarly() {
+        return ColumnUses.mayStopEarly(statement);
+    }
+
+    /// From now on, comparisons and functions get these columns in microseconds, because DuckDB has few for
+    /// nanoseconds. Returns whether that changes the statement.
+    ///
+    /// @param names the type in microseconds, by lower-case name
+    boolean computeInMicroseconds(Map<String, String> names) {
+        if (names.equals(nanosecondNames)
+                || ColumnUses.operands(statement, names.keySet()).isEmpty()) return false;
+        nanosecondNames = names;
+        return true;
     }
 
     /// Starts the transaction in which the query must run, because its `now()` has set the bounds. Rolling it back
@@ -116,7 +136,7 @@ final class QueryBinder {
         }
     }
 
-    private Rewrite rewrite(Map<SyntaxNode, String> schemas) {
+    private Rewrite rewrite(Map<SyntaxNode, String> schemas) throws SQLException {
         Rewrite rewrite = new Rewrite(text);
         rewrite.moveTables(schemas);
         parameters.rewrite(rewrite);
@@ -124,7 +144,20 @@ final class QueryBinder {
             int qualifiers = qualifiersOf(node.columnNames());
             if (qualifiers > 0) rewrite.dropQualifier(node, qualifiers);
         }
+        Set<String> macros = new HashSet<>();
+        // A record that is not JSON has no fields, and must not fail the query.
+        for (SyntaxNode column : ColumnUses.readAsJson(statement)) wrap(column, "JSON", rewrite, macros);
+        for (SyntaxNode column : ColumnUses.operands(statement, nanosecondNames.keySet()))
+            wrap(column, requireNonNull(nanosecondNames.get(column.columnNames().getLast())), rewrite, macros);
         return rewrite;
+    }
+
+    private void wrap(SyntaxNode column, String type, Rewrite rewrite, Set<String> macros) throws SQLException {
+        String macro = BoundQuery.MACRO_PREFIX + type.toLowerCase(Locale.ROOT);
+        if (macros.add(macro))
+            database.execute("CREATE MACRO " + macro + "(x) AS " + (type.equals("JSON") ? "TRY_CAST" : "CAST")
+                    + "(x AS " + type + ")");
+        rewrite.wrap(column, macro);
     }
 
     /// How many names precede the table's own in a column such as `latest.orders.id` or `shop.orders.id`. It is 0 if

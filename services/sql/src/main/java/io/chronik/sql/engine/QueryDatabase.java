@@ -85,6 +85,15 @@ public final class QueryDatabase implements AutoCloseable {
         }
     }
 
+    /// Ends the transaction, if there is one.
+    void rollBack() throws SQLException {
+        try {
+            execute("ROLLBACK");
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getMessage()).contains("no transaction is active")) throw e;
+        }
+    }
+
     /// The arguments are converted like string literals.
     DuckDBPreparedStatement prepare(String sql, List<Optional<String>> arguments) throws SQLException {
         DuckDBPreparedStatement statement = connection.prepare(sql);

@@ -15,15 +15,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.jspecify.annotations.Nullable;
 
 /// Takes one query from its text to its last page, on the calling thread. [#stats] and [#interrupt] are thread-safe.
 final class QueryExecution {
-    private static final int MAX_FIELD_SEARCHES = 8;
+    private static final int MAX_RUNS = 20;
+    private static final String MICROSECONDS = "Times in nanoseconds were compared and computed with in microseconds."
+            + " epoch_ns() has all their digits.";
 
     private final QueryDatabase database;
     private final QueryInputs inputs;
@@ -35,6 +36,9 @@ final class QueryExecution {
     private volatile boolean isInterrupted;
     private boolean hasSent;
     private boolean mustRerun;
+    private boolean mayStopEarly;
+    private boolean hasAllColumns;
+    private volatile boolean usesMicroseconds;
 
     /// @param directory for the query's temporary files
     QueryExecution(
@@ -69,7 +73,8 @@ final class QueryExecution {
                     query.timeZone(),
                     directory.resolve("spill"),
                     List.of(inputs.copies().directory(), output()));
-            TopicTables opened = new TopicTables(database.connection(), inputs.source(), inputs.copies());
+            TopicTables opened =
+                    new TopicTables(database.connection(), inputs.source(), inputs.copies(), limits.threads());
             tables = opened;
             return run(
                     statement.action(),
@@ -90,37 +95,71 @@ final class QueryExecution {
         }
     }
 
-    /// Columns come from a sample, so the query runs again if the topic turns out to have more fields or wider types.
+    /// The query runs again whenever its topics turn out to have more fields or wider types.
     private Optional<SqlError> run(UserStatement.Action action, QueryBinder binder, TopicTables opened)
             throws SQLException, IOException {
-        Set<String> searched = new HashSet<>();
-        boolean hasAllColumns = false;
-        while (!isInterrupted) {
-            mustRerun = false;
-            ResultReader reader =
-                    new ResultReader(database, binder.bind(hasAllColumns), query.maxRows(), part -> send(part, opened));
+        mayStopEarly = query.maxRows().isPresent() || binder.mayStopEarly();
+        for (int runs = 1; !isInterrupted; runs++) {
             try {
-                read(action, reader);
-                if (!mustRerun) break;
-            } catch (SQLException | IllegalStateException e) {
-                failIfScanFailed(opened);
-                EngineErrors error = new EngineErrors(e);
-                Optional<String> field = hasSent ? Optional.empty() : error.unknownField();
-                if (field.isPresent() && !hasAllColumns) {
-                    hasAllColumns = true;
-                } else if (field.isPresent()
-                        && searched.size() < MAX_FIELD_SEARCHES
-                        && searched.add(field.get())
-                        && opened.findField(field.get())) {
-                    hasAllColumns = false;
-                } else if (hasSent || !error.rejectsText() || !opened.findTypes()) {
-                    if (error.mayBeFromFile() && !isInterrupted) inputs.copies().suspect();
-                    return Optional.of(error.error(limits, requireNonNull(directory.getParent()), reader::placeOf));
-                }
+                Optional<SqlError> error = runOnce(action, binder, opened);
+                if (!mustRerun) return error;
+            } catch (Failure e) {
+                if (hasSent || runs >= MAX_RUNS || !EngineErrors.isCausedBy(e, OffsetOutOfRangeException.class))
+                    throw e;
+                opened.reopen();
             }
-            database.execute("ROLLBACK");
+            if (runs >= MAX_RUNS) throw new Failure("the columns of the query's topics do not settle");
+            database.rollBack();
         }
         return Optional.empty();
+    }
+
+    private Optional<SqlError> runOnce(UserStatement.Action action, QueryBinder binder, TopicTables opened)
+            throws SQLException, IOException {
+        BoundQuery bound = binder.bind(hasAllColumns);
+        // A description must hold for any run of the statement, however early that stops.
+        mustRerun = query.output() == SqlQuery.Output.COLUMNS || query.output() == SqlQuery.Output.DESCRIBED_ROWS
+                ? opened.survey(_ -> true, TopicTables.SURVEY_BYTES, false)
+                : !mayStopEarly && opened.recall();
+        if (mustRerun) return Optional.empty();
+        ResultReader reader = new ResultReader(database, bound, query.maxRows(), part -> send(action, part, opened));
+        try {
+            read(action, reader);
+            return Optional.empty();
+        } catch (SQLException | IllegalStateException e) {
+            failIfScanFailed(opened);
+            EngineErrors error = new EngineErrors(e);
+            mustRerun = !hasSent && !isInterrupted && adapt(error, binder, opened);
+            if (mustRerun) return Optional.empty();
+            if (error.mayBeFromFile() && !isInterrupted) inputs.copies().suspect();
+            SqlError found = error.error(limits, requireNonNull(directory.getParent()), reader::placeOf);
+            List<String> notes = error.mayBeFromTypes() ? opened.columnNotes() : List.of();
+            return Optional.of(
+                    notes.isEmpty()
+                            ? found
+                            : new SqlError(found.kind(), found.message() + " " + String.join(" ", notes)));
+        }
+    }
+
+    /// Returns whether another run can avoid the error.
+    private boolean adapt(EngineErrors error, QueryBinder binder, TopicTables opened) {
+        if (opened.widenColumns()) return true;
+        if (error.rejectsNanoseconds() && binder.computeInMicroseconds(opened.nanosecondNames())) {
+            usesMicroseconds = true;
+            opened.restart();
+            return true;
+        }
+        if (!error.mayBeFromTypes()) return false;
+        if (opened.survey(_ -> true, TopicTables.SURVEY_BYTES, false)) return true;
+        if (error.unknownField().isEmpty()) return false;
+        if (opened.findField()) {
+            hasAllColumns = false;
+            return true;
+        }
+        if (hasAllColumns) return false;
+        hasAllColumns = true;
+        opened.restart();
+        return true;
     }
 
     private void read(UserStatement.Action action, ResultReader reader) throws SQLException, IOException {
@@ -130,13 +169,29 @@ final class QueryExecution {
         else reader.readRows();
     }
 
-    private boolean send(ResultReader.Part part, TopicTables opened) {
+    private boolean send(UserStatement.Action action, ResultReader.Part part, TopicTables opened) {
         failIfScanFailed(opened);
         if (!hasSent || part.isLast()) inputs.copies().requireIntact();
-        mustRerun = !hasSent && opened.widenColumns();
+        if (hasSent && opened.isOutdated())
+            throw QueryRejected.notSupported("a record needs other columns than the rows that were already sent;"
+                    + " add ORDER BY _partition, _offset, so that the query reads all records before it returns any");
+        mustRerun = !hasSent && (opened.widenColumns() || surveyUnread(action, part, opened));
         if (mustRerun) return false;
         hasSent = true;
         return sink.accept(part);
+    }
+
+    /// Before the first rows fix the columns, looks at records that the scans have not read. Returns whether the
+    /// columns
+    /// have changed.
+    private boolean surveyUnread(UserStatement.Action action, ResultReader.Part part, TopicTables opened) {
+        if (action != UserStatement.Action.RUN || query.output() == SqlQuery.Output.COLUMNS) return false;
+        // DuckDB skips a scan whose rows do not matter for the columns that it was given.
+        if (part.isLast() || query.output() == SqlQuery.Output.PARQUET)
+            return opened.survey(share -> share == 0 || !mayStopEarly, TopicTables.SURVEY_BYTES, true);
+        // A topic that has needed other columns is likely to need more.
+        return opened.survey(
+                _ -> true, opened.hasWidened() && !mayStopEarly ? Long.MAX_VALUE : TopicTables.SURVEY_BYTES, false);
     }
 
     private static void failIfScanFailed(TopicTables opened) {
@@ -146,7 +201,8 @@ final class QueryExecution {
 
     SqlStats stats(long elapsedMs) {
         TopicTables opened = tables;
-        return opened == null ? new SqlStats(elapsedMs, 0, 0, 0, 0, 0, List.of()) : opened.stats(elapsedMs);
+        if (opened == null) return new SqlStats(elapsedMs, 0, 0, 0, 0, 0, List.of());
+        return opened.stats(elapsedMs, usesMicroseconds ? List.of(MICROSECONDS) : List.of());
     }
 
     /// Must be repeated until [#run] returns, because DuckDB forgets an interrupt when a statement starts.

@@ -10,7 +10,6 @@ import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.syntax.SyntaxNode;
 import io.chronik.sql.syntax.TableReferences;
 import io.chronik.sql.table.TableColumn;
-import io.chronik.sql.table.TopicTable;
 import io.chronik.sql.table.TopicTables;
 import java.sql.SQLException;
 import java.util.List;
@@ -51,11 +50,7 @@ record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase databa
                 catalog + " AS table_catalog, table_schema, cells[1] AS table_name, cells[2] AS"
                         + " column_name, cells[3]::INTEGER AS ordinal_position, NULL::VARCHAR AS column_default, 'YES' AS"
                         + " is_nullable, cells[4] AS data_type FROM " + SCHEMAS + ", "
-                        + store(
-                                schema,
-                                names().filter(wanted(use))
-                                        .flatMap(this::columnsOf)
-                                        .toList());
+                        + store(schema, columnsOf(names().filter(wanted(use)).toList()));
         };
     }
 
@@ -65,10 +60,17 @@ record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase databa
                 .map(SourceTopic::name);
     }
 
-    private Stream<List<String>> columnsOf(String topic) {
+    /// The topics share the bytes that are read to find columns, so that a list of many does not take long.
+    private List<List<String>> columnsOf(List<String> topics) {
+        return topics.stream()
+                .flatMap(topic -> columnsOf(topic, TopicTables.SURVEY_BYTES / topics.size()))
+                .toList();
+    }
+
+    private Stream<List<String>> columnsOf(String topic, long maxBytes) {
         List<TableColumn> columns;
         try {
-            columns = tables.open(topic).map(TopicTable::columns).orElse(List.of());
+            columns = tables.describe(topic, maxBytes);
         } catch (Failure e) {
             // An ACL may have changed since the topics were listed.
             if (!(e.getCause() instanceof AuthorizationException)) throw e;
@@ -82,7 +84,7 @@ record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase databa
                         columns.get(i).type()));
     }
 
-    /// Finding a topic's columns reads a sample of it, so `table_name = 'a'` and `table_name IN ('a', 'b')` are
+    /// Finding a topic's columns reads its records, so `table_name = 'a'` and `table_name IN ('a', 'b')` are
     /// applied first.
     private static Predicate<String> wanted(TableReferences.Use use) {
         if (!use.query().child("from_table").equals(use.table()) || use.table().has("column_name_alias"))

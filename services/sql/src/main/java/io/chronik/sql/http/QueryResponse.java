@@ -9,6 +9,7 @@ import io.chronik.http.protocol.Response;
 import io.chronik.sql.message.ResultFormat;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.RunningQuery;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,9 +17,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Streams a query's result as the body of a response, and ends the query when the client leaves.
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// own. After a later error the connection is closed without the last chunk, unless the format can hold the error.
 final class QueryResponse implements Response.Body {
     private static final int HELD_BYTES = 256 << 10;
+    private static final String WARNING_HEADER = "Chronik-Warning";
+    private static final int MAX_WARNING_CHARS = 2_000;
     private static final Duration WAIT = Duration.ofMillis(250);
 
     /// Writes the pages of one result.
@@ -51,21 +56,50 @@ final class QueryResponse implements Response.Body {
     /// @throws HttpError if the query fails before the response begins
     Response begin() {
         for (int bytes = 0; bytes < HELD_BYTES; ) {
-            SqlPage page = next(query, request);
+            SqlPage page = nextPage();
             if (page.error().isPresent()) throw errorOf(page.error().get());
             boolean isDue = page.isLast() || format == ResultFormat.NDJSON;
             if (isDue || page.data().length > 0) held.add(page);
             if (isDue) break;
             bytes += page.data().length;
         }
-        return new Response(200, format.mediaType(), false, Map.of("X-accel-buffering", "no"), this);
+        Map<String, String> headers = new HashMap<>(Map.of("X-accel-buffering", "no"));
+        String notes = format.hasStats() ? "" : notesOf(held.getLast());
+        if (!notes.isEmpty()) headers.put(WARNING_HEADER, printable(notes));
+        return new Response(200, format.mediaType(), false, headers, this);
+    }
+
+    /// A format that cannot say which values it lacks fails instead.
+    private SqlPage nextPage() {
+        SqlPage page = next(query, request);
+        boolean hasResult = page.error().isEmpty() && (page.isLast() || page.data().length > 0);
+        if (format.hasStats() || !hasResult || page.stats().topics().stream().noneMatch(SqlStats.Topic::lacksValues))
+            return page;
+        return SqlPage.failed(
+                new SqlError(
+                        SqlError.Kind.INVALID,
+                        "the result would lack values, which only the formats json and ndjson can report. "
+                                + notesOf(page)),
+                page.stats());
+    }
+
+    private static String notesOf(SqlPage page) {
+        return page.stats().topics().stream()
+                .flatMap(topic -> topic.notes().stream())
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Notes can have the names of fields, which are any text.
+    private static String printable(String notes) {
+        return notes.substring(0, Math.min(notes.length(), MAX_WARNING_CHARS)).replaceAll("[^ -~]", "?");
     }
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
         PageWriter writer = writers.apply(out);
         while (true) {
-            SqlPage page = held.isEmpty() ? next(query, request) : held.remove();
+            SqlPage page = held.isEmpty() ? nextPage() : held.remove();
             writer.write(page);
             if (page.error().isPresent() && format != ResultFormat.NDJSON) {
                 // The reason is for a person. Without its closing brace, the document stays invalid.

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
 public final class SqlRoutes {
     private static final Parameter FORMAT = Parameter.choice(
             "format",
-            "ndjson has a line per page, with the progress; jsonl has an object per row.",
+            "ndjson has a line per page, with the progress; jsonl has an object per row. csv-exact is csv without the protection against formulas in spreadsheets.",
             "json",
             "ndjson",
             "jsonl",
             "csv",
+            "csv-exact",
             "parquet");
 
     record SqlResult(List<SqlColumn> columns, List<List<Object>> rows, boolean truncated, SqlStats stats) {}
@@ -78,8 +79,11 @@ public final class SqlRoutes {
     private static Response run(HttpQueries runner, Call call) {
         call.rejectUnknownParameters();
         String name = FORMAT.chosen(call);
-        ResultFormat format =
-                name.equals("jsonl") ? ResultFormat.JSON_LINES : ResultFormat.valueOf(name.toUpperCase(Locale.ROOT));
+        ResultFormat format = switch (name) {
+            case "jsonl" -> ResultFormat.JSON_LINES;
+            case "csv-exact" -> ResultFormat.EXACT_CSV;
+            default -> ResultFormat.valueOf(name.toUpperCase(Locale.ROOT));
+        };
         JsonObject values = call.parameters();
         SqlQuery query = new SqlQuery(
                 values.text("query"),

@@ -10,6 +10,8 @@ public enum ResultFormat {
     JSON_LINES("application/x-ndjson"),
     /// RFC 4180, with a header. NULL is an empty cell, and the empty string is `""`.
     CSV("text/csv; charset=utf-8"),
+    /// The same without the apostrophes that keep a spreadsheet from running text as a formula.
+    EXACT_CSV("text/csv; charset=utf-8"),
     PARQUET("application/vnd.apache.parquet");
 
     private final String mediaType;
@@ -20,6 +22,11 @@ public enum ResultFormat {
 
     public String mediaType() {
         return mediaType;
+    }
+
+    /// Whether a result in this format has the statistics, which say what it lacks.
+    public boolean hasStats() {
+        return this == JSON || this == NDJSON;
     }
 
     /// The output that the query must have.

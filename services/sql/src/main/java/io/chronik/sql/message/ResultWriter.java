@@ -38,7 +38,7 @@ public final class ResultWriter {
             case JSON_LINES -> {
                 for (var rows = JsonCells.objects(page); rows.hasNext(); ) writeJson(Json.line(rows.next()) + "\n");
             }
-            case CSV -> writeCsv(page, begins);
+            case CSV, EXACT_CSV -> writeCsv(page, begins);
             case PARQUET -> out.write(page.data());
         }
     }
@@ -87,10 +87,14 @@ public final class ResultWriter {
         out.write(text.substring(first).getBytes(UTF_8));
     }
 
+    private String csvCell(String text) {
+        return format == ResultFormat.EXACT_CSV ? CsvCells.exact(text) : CsvCells.quotedIfNeeded(text);
+    }
+
     private void writeCsv(SqlPage page, boolean begins) throws IOException {
         if (begins)
             out.write(page.columns().stream()
-                    .map(column -> CsvCells.quotedIfNeeded(column.name()))
+                    .map(column -> csvCell(column.name()))
                     .collect(Collectors.joining(",", "", "\r\n"))
                     .getBytes(UTF_8));
         List<CellKind> kinds = page.columns().stream().map(CellKind::of).toList();
@@ -100,7 +104,7 @@ public final class ResultWriter {
             for (int i = 0; i < row.size(); i++) {
                 String cell = row.get(i);
                 if (i > 0) text.append(',');
-                if (cell != null) text.append(kinds.get(i) == CellKind.NUMBER ? cell : CsvCells.quotedIfNeeded(cell));
+                if (cell != null) text.append(kinds.get(i) == CellKind.NUMBER ? cell : csvCell(cell));
             }
             out.write(text.append("\r\n").toString().getBytes(UTF_8));
         }

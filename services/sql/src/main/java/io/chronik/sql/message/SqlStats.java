@@ -1,12 +1,13 @@
 package io.chronik.sql.message;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /// What a query has read so far.
 ///
 /// @param offsetsPlanned the offsets that its scans cover after pruning; with `offsetsDone`, this gives the progress
-/// @param bytesRead from the log, including the samples from which columns were inferred
+/// @param bytesRead from the log, including what was read to find the columns
 /// @param parquetRecords the part of `recordsRead` that came from Parquet copies
 public record SqlStats(
         long elapsedMs,
@@ -23,10 +24,18 @@ public record SqlStats(
     ///     are NULL
     /// @param mismatchedValues values that do not fit the type of their column, and are NULL
     /// @param notes for the user, such as the position and reason of the first undecodable record
+    /// @param unreadableRecords if there are any: those of the undecodable records that name a schema, in a query
+    ///     that reads typed columns
     public record Topic(
             String name,
             SortedMap<Integer, Long> endOffsets,
             long undecodableRecords,
             long mismatchedValues,
-            List<String> notes) {}
+            List<String> notes,
+            Optional<Long> unreadableRecords) {
+        /// Whether the result has NULL in the place of values that the records have.
+        public boolean lacksValues() {
+            return mismatchedValues > 0 || unreadableRecords.isPresent();
+        }
+    }
 }

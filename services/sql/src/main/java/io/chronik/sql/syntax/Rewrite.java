@@ -51,6 +51,23 @@ public final class Rewrite {
         });
     }
 
+    /// Makes a column reference the argument of a macro. Call it after [#dropQualifier].
+    public void wrap(SyntaxNode column, String macro) {
+        original.indexOf(column).ifPresent(first -> {
+            List<String> path = column.texts("column_names");
+            if (!original.hasPath(first, path)) return;
+            int last = first + 2 * path.size() - 2;
+            Edit dropped = edits.get(original.token(first).start());
+            int from = dropped == null ? original.token(first).start() : dropped.end();
+            replace(
+                    first,
+                    last,
+                    macro + "("
+                            + original.text()
+                                    .substring(from, original.token(last).end()) + ")");
+        });
+    }
+
     /// Replaces `?` or `$1`.
     public void replaceParameter(SyntaxNode parameter, String text) {
         int at = original.indexOf(parameter)

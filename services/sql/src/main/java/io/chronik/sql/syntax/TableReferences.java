@@ -95,6 +95,11 @@ public final class TableReferences {
         return Optional.ofNullable(definitions.get(table));
     }
 
+    /// The lower-case names in all column references.
+    public Set<String> mentionedNames() {
+        return mentioned;
+    }
+
     /// The lower-case names of all columns that the statement may need of a table, and some others. Empty if it may
     /// need columns without naming them.
     public Optional<Set<String>> columnsOf(Use use) {

@@ -1,22 +1,25 @@
 package io.chronik.sql.table;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.table.columns.ScanColumn;
+import io.chronik.sql.table.columns.SqlTypes;
+import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.scan.LogReads;
 import io.chronik.sql.table.scan.ProblemCounter;
 import io.chronik.sql.table.scan.SampledTopic;
 import io.chronik.sql.table.scan.ScanCounters;
 import io.chronik.sql.table.scan.ScanFunction;
+import io.chronik.sql.table.scan.ScanLayout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,33 +32,33 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Plans the scans of one topic for one query, and adds up what they report.
 final class LogTable implements TopicTable {
     private static final int MAX_COLUMN_NOTES = 5;
-    private static final int MAX_TYPE_SEARCHES = 3;
+    private static final Set<String> FIXED_NAMES =
+            TableColumn.FIXED.stream().map(TableColumn::name).collect(Collectors.toUnmodifiableSet());
 
     private final SourceTopic topic;
+    private final TableContext context;
     private final LogReads reads;
-    private final ScanFunction function;
-    private final TableCopies copies;
-    private final Set<String> searchedFields = new HashSet<>();
     private final Set<String> copyNotes = new ConcurrentSkipListSet<>();
 
-    /// The columns that the SQL texts of this run have.
-    private final Set<ScanColumn> selected = new HashSet<>();
+    /// What the SQL texts of this run read from the log.
+    private final List<OffsetRange> scanned = new ArrayList<>();
 
-    private boolean selectsUnknownNames;
+    private int comparedRevision;
+    private volatile boolean isPartlySurveyed;
     private volatile @Nullable SampledTopic sampled;
-    private volatile List<ScanColumn> columns = List.of();
+    private volatile @Nullable ScanLayout layout;
     private volatile ScanCounters counters = new ScanCounters();
 
-    LogTable(SourceTopic topic, LogReads reads, ScanFunction function, TableCopies copies) {
+    LogTable(SourceTopic topic, TableContext context) {
         this.topic = topic;
-        this.reads = reads;
-        this.function = function;
-        this.copies = copies;
+        this.context = context;
+        reads = context.reads();
     }
 
     @Override
@@ -66,20 +69,19 @@ final class LogTable implements TopicTable {
     @Override
     public List<TableColumn> columns() {
         if (sampled == null) sample(_ -> true);
-        return describe(columns);
+        return describe(layout().table().all());
     }
 
     @Override
     public void sampleOnly(List<Integer> partitions) {
-        SampledTopic sample = open(List.of(), partitions);
-        columns = sample.shape().columns();
-        sampled = sample;
+        sampled = open(List.of(), partitions);
+        restart();
     }
 
     @Override
     public String select(ScanBounds bounds, Predicate<String> isMentioned) {
         SampledTopic sample = sample(bounds.partitions());
-        return union(sample, within(sample, bounds), mentioned(isMentioned));
+        return union(sample, within(sample, bounds), mentioned(isMentioned), isMentioned);
     }
 
     /// A key can be in several partitions, for example after partitions were added. Offsets decide within a partition,
@@ -99,7 +101,7 @@ final class LogTable implements TopicTable {
         }
         List<ScanColumn> needed = new ArrayList<>(mentioned(isMentioned.or(Set.of("_key", "_timestamp")::contains)));
         needed.add(ScanColumn.TOMBSTONE);
-        String last = "SELECT * FROM (" + union(sample, ranges, needed) + ") WHERE _key IS NOT NULL"
+        String last = "SELECT * FROM (" + union(sample, ranges, needed, isMentioned) + ") WHERE _key IS NOT NULL"
                 + " QUALIFY row_number() OVER (PARTITION BY _key, _partition ORDER BY _offset DESC) = 1";
         if (ranges.size() > 1) {
             last = "SELECT * FROM (" + last + ") QUALIFY row_number() OVER"
@@ -134,9 +136,43 @@ final class LogTable implements TopicTable {
                                     + " are NULL; the first is at " + position(first) + ". Read them from _value."));
         });
         copyNotes.stream().limit(notes.isEmpty() ? MAX_COLUMN_NOTES : 0).forEach(notes::add);
-        SampledTopic sample = sampled;
-        if (sample != null) sample.shape().note().ifPresent(notes::add);
-        return new DecodingCounts(now.undecodable.count(), mismatched, notes);
+        notes.addAll(columnNotes());
+        return new DecodingCounts(now.undecodable.count(), now.unreadable.count(), mismatched, notes);
+    }
+
+    /// Why the columns may not be what the user expects.
+    List<String> columnNotes() {
+        ScanLayout now = layout;
+        if (now == null) return List.of();
+        List<String> notes = new ArrayList<>();
+        List<String> mixed = now.mentioned(now.table()).stream()
+                .filter(column -> SqlTypes.contains(column.type(), DataType.Scalar.MIXED))
+                .map(ScanColumn::name)
+                .toList();
+        if (!mixed.isEmpty() && context.isQuery())
+            notes.add("Values of different types are text in " + topic.name() + " (" + listed(mixed)
+                    + "), and compare as text. TRY_CAST(column AS DOUBLE) reads the numbers among them.");
+        if (now.table().lacksFields())
+            notes.add("Some fields are not columns, because there are more than " + TopicShape.MAX_COLUMNS
+                    + " or their names are too long. Name such a field in the query, or read it from _value.");
+        if (isPartlySurveyed)
+            notes.add("Only the oldest and the newest records of " + topic.name() + " were searched for columns. A"
+                    + " query that reads the others, or that selects them by _offset or _timestamp, finds theirs too.");
+        return notes;
+    }
+
+    private static String listed(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_COLUMN_NOTES)))
+                + (names.size() > MAX_COLUMN_NOTES ? " and others" : "");
+    }
+
+    @Override
+    public ColumnFacts facts() {
+        return new ColumnFacts(
+                layout().table().has(ScanColumn.Origin.FIELD),
+                layout().table().lacksFields(),
+                List.copyOf(counters.largeIntegerColumns),
+                requireNonNull(sampled).bases());
     }
 
     ScanCounters counters() {
@@ -144,7 +180,7 @@ final class LogTable implements TopicTable {
     }
 
     /// Empty if the query has not used the topic.
-    Optional<SqlStats.Topic> stats() {
+    Optional<SqlStats.Topic> stats(List<String> otherNotes) {
         SampledTopic sample = sampled;
         if (sample == null) return Optional.empty();
         SortedMap<Integer, Long> ends = new TreeMap<>();
@@ -153,45 +189,84 @@ final class LogTable implements TopicTable {
         long mismatched = counts.mismatchedValues().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
-        return Optional.of(
-                new SqlStats.Topic(topic.name(), ends, counts.undecodableRecords(), mismatched, counts.notes()));
+        return Optional.of(new SqlStats.Topic(
+                topic.name(),
+                ends,
+                counts.undecodableRecords(),
+                mismatched,
+                Stream.of(context.cut().doubt(topic).stream().toList(), counts.notes(), otherNotes)
+                        .flatMap(List::stream)
+                        .toList(),
+                Optional.of(counts.unreadableRecords()).filter(count -> count > 0)));
     }
 
-    /// Whether scans have learned something that changes the SQL texts.
+    /// Takes in the records that did not fit, and returns whether the SQL texts now need other columns.
     boolean isOutdated() {
         SampledTopic sample = sampled;
         if (sample == null) return false;
-        Set<ScanColumn> now = new HashSet<>(sample.shape().columns());
-        return !now.containsAll(selected) || (selectsUnknownNames && now.size() > columns.size());
+        sample.learn(layout().takeMisfits());
+        if (sample.revision() == comparedRevision) return false;
+        if (!layout().isEquivalentTo(sample.shape())) return true;
+        comparedRevision = sample.revision();
+        return false;
     }
 
-    /// Returns whether the columns have changed.
-    boolean search(String field) {
+    /// Takes in what earlier queries have found in the records that this one reads.
+    void recall() {
         SampledTopic sample = sampled;
-        if (sample == null || !searchedFields.add(field.toLowerCase(Locale.ROOT))) return false;
-        sample.search(field);
-        return !sample.shape().columns().equals(columns);
+        if (sample != null && hasTypedUse()) sample.recall(scanned);
     }
 
-    /// Searches for values of the selected columns that were always null. Returns whether the columns have changed.
-    boolean searchTypes() {
-        List<String> untyped = columns.stream()
-                .filter(column -> column.type() == DataType.Scalar.UNKNOWN && selected.contains(column))
-                .limit(MAX_TYPE_SEARCHES)
-                .map(column -> column.member().name())
-                .toList();
-        boolean isChanged = false;
-        for (String field : untyped) isChanged |= search(field);
-        return isChanged;
+    /// Takes in the records that the query covers, and returns false if there are more than `maxBytes`.
+    boolean surveyScanned(long maxBytes) {
+        SampledTopic sample = sampled;
+        return sample == null || !hasTypedUse() || sample.survey(List.copyOf(scanned), maxBytes, context.threads());
     }
 
-    /// Prepares another run of the query.
+    /// Takes in the whole topic, up to `maxBytes`, and its latest schema if the query names a field that it lacks.
+    void surveyAll(long maxBytes, boolean lacksField) {
+        SampledTopic sample = sampled;
+        if (sample == null) return;
+        isPartlySurveyed = !sample.survey(sample.ranges(), maxBytes, context.threads());
+        if (lacksField
+                && sample.shape().schemas().stream()
+                        .anyMatch(schema -> schema.id().isPresent())) sample.declareLatestSchema();
+    }
+
+    void onPartlySurveyed() {
+        isPartlySurveyed = true;
+    }
+
+    private boolean hasTypedUse() {
+        // No column has the empty name, so only a star mentions it.
+        return layout().isMentioned("") || !FIXED_NAMES.containsAll(context.names());
+    }
+
+    /// Empty if the query has not used the topic.
+    List<ScanColumn> scanColumns() {
+        return sampled == null ? List.of() : layout().table().all();
+    }
+
+    /// Prepares another run of the query, with the columns that are now known.
     void restart() {
         SampledTopic sample = sampled;
-        if (sample != null) columns = sample.shape().columns();
+        if (sample != null) {
+            layout = new ScanLayout(sample.shape(), context::isNamed);
+            comparedRevision = sample.revision();
+        }
         counters = new ScanCounters();
-        selected.clear();
+        scanned.clear();
         copyNotes.clear();
+    }
+
+    /// Prepares a run that begins at the logs' current start offsets.
+    void reopen() {
+        sampled = null;
+        restart();
+    }
+
+    private ScanLayout layout() {
+        return requireNonNull(layout);
     }
 
     /// All partitions are sampled, so that the columns do not depend on the conditions. But a partition that is
@@ -207,7 +282,8 @@ final class LogTable implements TopicTable {
                 if (needed.size() == topic.partitionCount()) throw e;
                 sample = open(List.of(), needed);
             }
-            columns = sample.shape().columns();
+            sampled = sample;
+            restart();
         }
         Set<Integer> missing = new TreeSet<>(needed);
         sample.ranges().forEach(range -> missing.remove(range.partition()));
@@ -217,10 +293,11 @@ final class LogTable implements TopicTable {
     }
 
     private SampledTopic open(List<OffsetRange> fixed, Collection<Integer> partitions) {
+        boolean keepsRecords = context.cut().fix(topic);
         List<OffsetRange> ranges = new ArrayList<>(fixed);
         if (!partitions.isEmpty()) ranges.addAll(reads.call(source -> source.ranges(topic, partitions)));
         ranges.sort(Comparator.comparingInt(OffsetRange::partition));
-        return new SampledTopic(reads, topic, List.copyOf(ranges));
+        return new SampledTopic(reads, topic, List.copyOf(ranges), context::isNamed, keepsRecords);
     }
 
     private List<OffsetRange> within(SampledTopic sample, ScanBounds bounds) {
@@ -238,22 +315,27 @@ final class LogTable implements TopicTable {
     }
 
     private List<ScanColumn> mentioned(Predicate<String> isMentioned) {
-        List<ScanColumn> mentioned = columns.stream()
+        layout().onUse(isMentioned);
+        return layout().table().all().stream()
                 .filter(column -> column.origin() == ScanColumn.Origin.PARTITION
                         || column.origin() == ScanColumn.Origin.OFFSET
                         || isMentioned.test(column.name()))
                 .toList();
-        selected.addAll(mentioned);
-        // No column has the empty name, so only a star mentions it.
-        selectsUnknownNames |= isMentioned.test("");
-        return mentioned;
     }
 
-    private String union(SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed) {
+    private String union(
+            SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed, Predicate<String> isMentioned) {
         StringJoiner sql = new StringJoiner(" UNION ALL ");
         List<OffsetRange> copied = new ArrayList<>();
         if (sample.mayUseSchemas() && !ranges.isEmpty()) {
-            for (TableCopies.Replacement replacement : copies.replace(topic, ranges, describe(needed))) {
+            // A copy may have been written after transactions ended that are open for this query.
+            List<OffsetRange> stable = ranges.stream()
+                    .map(range -> range.before(reads.call(source -> source.stableOffset(topic, range.partition()))))
+                    .filter(range -> !range.isEmpty())
+                    .toList();
+            var use = new TableCopies.Use(
+                    describe(needed), isMentioned, layout().table().has(ScanColumn.Origin.FIELD), sample::isCurrent);
+            for (TableCopies.Replacement replacement : context.copies().replace(topic, stable, use)) {
                 sql.add("(" + replacement.sql() + ")");
                 for (TableCopies.Part part : replacement.parts()) {
                     copied.add(part.range());
@@ -261,7 +343,7 @@ final class LogTable implements TopicTable {
                 }
             }
         }
-        List<OffsetRange> rest = without(ranges, copied);
+        List<OffsetRange> rest = OffsetRange.without(ranges, copied);
         if (!rest.isEmpty() || copied.isEmpty()) sql.add(scan(sample, rest, needed, true));
         return sql.toString();
     }
@@ -270,6 +352,8 @@ final class LogTable implements TopicTable {
         counters.copiedRecords.addAndGet(part.records());
         DecodingCounts counts = part.counts();
         boolean isNew = counters.undecodable.addTotal(part.range(), counts.undecodableRecords());
+        if (needed.stream().anyMatch(ScanColumn::isTyped))
+            isNew |= counters.unreadable.addTotal(part.range(), counts.unreadableRecords());
         for (ScanColumn column : needed) {
             Long mismatched = counts.mismatchedValues().get(column.name());
             if (mismatched != null) isNew |= counters.mismatches(column.name()).addTotal(part.range(), mismatched);
@@ -278,25 +362,8 @@ final class LogTable implements TopicTable {
     }
 
     private String scan(SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed, boolean isSplit) {
-        boolean hasFields = columns.stream().anyMatch(column -> column.origin() == ScanColumn.Origin.FIELD);
-        return function.select(new ScanFunction.Scan(sample, ranges, needed, hasFields, isSplit, counters));
-    }
-
-    private static List<OffsetRange> without(List<OffsetRange> ranges, List<OffsetRange> holes) {
-        Map<Integer, List<OffsetRange>> byPartition = holes.stream()
-                .sorted(Comparator.comparingLong(OffsetRange::start))
-                .collect(Collectors.groupingBy(OffsetRange::partition));
-        List<OffsetRange> left = new ArrayList<>();
-        for (OffsetRange range : ranges) {
-            OffsetRange rest = range;
-            for (OffsetRange hole : byPartition.getOrDefault(range.partition(), List.of())) {
-                left.add(rest.before(hole.start()));
-                rest = rest.from(hole.end());
-            }
-            left.add(rest);
-        }
-        left.removeIf(OffsetRange::isEmpty);
-        return left;
+        scanned.addAll(ranges);
+        return context.function().select(new ScanFunction.Scan(sample, ranges, needed, layout(), isSplit, counters));
     }
 
     private static List<TableColumn> describe(List<ScanColumn> columns) {

@@ -2,7 +2,9 @@ package io.chronik.sql.table;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.schema.LaterVersions;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Copies of offset ranges that a query can read instead of the log.
 public interface TableCopies {
@@ -11,8 +13,17 @@ public interface TableCopies {
     /// Called for each use of a topic, before the query runs. The log supplies the offsets that no result covers.
     ///
     /// @param ranges the offsets that the query needs; a partition can have several ranges
+    List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use);
+
     /// @param columns what the query may need; never empty. It can include [TableColumn#TOMBSTONE].
-    List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, List<TableColumn> columns);
+    /// @param isMentioned whether the query would use a column of this name, if the table had it
+    /// @param hasFields see [ColumnFacts]
+    /// @param isCurrent whether records that were resolved on this basis read the same for this query
+    record Use(
+            List<TableColumn> columns,
+            Predicate<String> isMentioned,
+            boolean hasFields,
+            Predicate<LaterVersions.Basis> isCurrent) {}
 
     /// @param sql a SELECT that returns the requested columns, in their order and with their types, for exactly the
     ///     records in `parts`

@@ -5,8 +5,8 @@ import io.chronik.admin.scan.SourceTopic;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// A topic as one query sees it. The first call that needs them fixes the end offsets, and reads a sample to choose the
-/// columns. So every method can block, and throw a `Failure` that names a partition.
+/// A topic as one query sees it. The first call that needs them fixes the end offsets, and reads a sample for the first
+/// columns, which [TopicTables] widens. So every method can block, and throw a `Failure` that names a partition.
 ///
 /// The SQL texts are SELECT statements without parentheses, for the connection of the [TopicTables].
 public interface TopicTable {
@@ -34,4 +34,7 @@ public interface TopicTable {
 
     /// What the scans of this table could not decode so far.
     DecodingCounts counts();
+
+    /// For the scans so far.
+    ColumnFacts facts();
 }

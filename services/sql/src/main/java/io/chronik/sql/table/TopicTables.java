@@ -3,84 +3,196 @@ package io.chronik.sql.table;
 import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.sql.message.SqlStats;
+import io.chronik.sql.table.columns.ScanColumn;
+import io.chronik.sql.table.columns.SqlTypes;
 import io.chronik.sql.table.scan.LogReads;
 import io.chronik.sql.table.scan.ScanCounters;
 import io.chronik.sql.table.scan.ScanFunction;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoublePredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.duckdb.DuckDBConnection;
 
-/// The topics of one query. [#stats], [#failure] and [#cancel] are thread-safe; one thread calls the other methods.
+/// The topics of one query. Their columns begin with those of a sample, and widen until they hold every record that the
+/// query covers (`docs/design/queries.md`). When a method says that they have changed, get the SQL texts again and run
+/// the query again: the end offsets stay, and the counts start from zero.
+///
+/// [#stats], [#failure] and [#cancel] are thread-safe; one thread calls the other methods.
 public final class TopicTables {
     /// The table function that the SQL texts call.
     public static final String FUNCTION = ScanFunction.NAME;
 
-    private static final int MAX_WIDENINGS = 3;
+    /// How much of a topic is read for its columns alone. This bounds the time that a typing error takes.
+    public static final long SURVEY_BYTES = 1L << 30;
 
-    private final LogReads reads;
-    private final ScanFunction function;
-    private final TableCopies copies;
+    /// A run that ends early finds only the next record that does not fit. After so many, all are surveyed.
+    private static final int RUNS_UNTIL_SURVEY = 3;
+
+    private final TableContext context;
     private final Map<String, LogTable> tables = new ConcurrentSkipListMap<>();
+    private final Set<String> names = ConcurrentHashMap.newKeySet();
     private int widenings;
+    private boolean hasWidened;
 
-    /// Registers the table function.
-    public TopicTables(DuckDBConnection connection, TopicSource source, TableCopies copies) throws SQLException {
-        reads = new LogReads(source);
-        function = new ScanFunction(connection, reads);
-        this.copies = copies;
+    /// For a copy. Registers the table function.
+    public TopicTables(DuckDBConnection connection, TopicSource source) throws SQLException {
+        this(connection, source, TableCopies.NONE, 1, false);
     }
 
-    /// The same object for the same name, and empty if there is no topic of exactly this name.
+    /// For a query. Registers the table function.
+    public TopicTables(DuckDBConnection connection, TopicSource source, TableCopies copies, int threads)
+            throws SQLException {
+        this(connection, source, copies, threads, true);
+    }
+
+    private TopicTables(
+            DuckDBConnection connection, TopicSource source, TableCopies copies, int threads, boolean isQuery)
+            throws SQLException {
+        LogReads reads = new LogReads(source);
+        context = new TableContext(
+                reads, new ScanFunction(connection, reads), copies, new QueryCut(reads), names, threads, isQuery);
+    }
+
+    /// Fields of these lower-case names become columns even beyond the limits. Call it before any table is used.
+    public void require(Set<String> columnNames) {
+        names.addAll(columnNames);
+    }
+
+    /// The same object for the same name, and empty if there is no topic of exactly this name. The topics that are
+    /// open when the first is used end at one cut.
     ///
     /// @throws Failure if the principal may not read the topic
     public Optional<TopicTable> open(String name) {
-        if (!tables.containsKey(name))
-            reads.call(source -> source.find(name))
-                    .ifPresent(topic -> tables.put(name, new LogTable(topic, reads, function, copies)));
+        if (!tables.containsKey(name)) {
+            context.reads().call(source -> source.find(name)).ifPresent(topic -> {
+                context.cut().include(topic);
+                tables.put(name, new LogTable(topic, context));
+            });
+        }
         return Optional.ofNullable(tables.get(name));
     }
 
-    /// Call this when the first rows are ready, before any is sent. If it returns true, the scans have met values
-    /// that need wider column types, such as 1.5 among integers: get the SQL texts again, and run the query again.
-    /// The end offsets stay, and the counts start from zero. It returns true at most three times. Without a rerun,
-    /// such values are NULL and counted.
+    /// The columns of a topic, from up to about `maxBytes` of it. Empty if there is no such topic.
+    ///
+    /// @throws Failure if the principal may not read the topic
+    public List<TableColumn> describe(String name, long maxBytes) {
+        // Apart from the tables that the query reads, whose SQL texts may exist already.
+        Optional<LogTable> found =
+                context.reads().call(source -> source.find(name)).map(topic -> new LogTable(topic, context));
+        if (found.isEmpty()) return List.of();
+        LogTable table = found.get();
+        var _ = table.columns();
+        table.surveyAll(maxBytes, false);
+        table.restart();
+        tables.putIfAbsent(name, table);
+        return table.columns();
+    }
+
+    /// Whether the scans have met records that need other columns, such as 1.5 among integers, or a new field. Call it
+    /// before rows are sent, because those records' values are NULL in them.
+    public boolean isOutdated() {
+        boolean isOutdated = false;
+        for (LogTable table : tables.values()) isOutdated |= table.isOutdated();
+        hasWidened |= isOutdated;
+        return isOutdated;
+    }
+
+    /// Gives the tables the columns that their scans have turned out to need. Returns whether they have changed.
     public boolean widenColumns() {
-        if (widenings == MAX_WIDENINGS || tables.values().stream().noneMatch(LogTable::isOutdated)) return false;
-        widenings++;
-        tables.values().forEach(LogTable::restart);
+        if (!isOutdated()) return false;
+        if (++widenings >= RUNS_UNTIL_SURVEY)
+            tables.values()
+                    .forEach(table ->
+                            table.surveyScanned(widenings > RUNS_UNTIL_SURVEY ? Long.MAX_VALUE : SURVEY_BYTES));
+        restart();
         return true;
     }
 
-    /// Call this when DuckDB does not know a column or a field of a struct. It searches the open topics for a field
-    /// of this name that their samples missed. If it returns true, get the SQL texts again, and run the query
-    /// again.
-    public boolean findField(String name) {
-        return find(table -> table.search(name));
+    public boolean hasWidened() {
+        return hasWidened;
     }
 
-    /// Like [#findField], for when DuckDB rejects a VARCHAR: that is also the type of a field that was always null.
-    public boolean findTypes() {
-        return find(LogTable::searchTypes);
+    /// Uses what earlier queries have found. Only a query that reads all that it covers may call this, because it would
+    /// find the same. Returns whether the columns have changed.
+    public boolean recall() {
+        tables.values().forEach(LogTable::recall);
+        return restartIfOutdated();
     }
 
-    private boolean find(Predicate<LogTable> search) {
-        boolean isFound = false;
-        for (LogTable table : tables.values()) isFound |= search.test(table);
-        if (isFound) tables.values().forEach(LogTable::restart);
-        return isFound;
+    /// Reads the records that the query covers, unless its scans have. Returns whether the columns have changed.
+    ///
+    /// @param isWanted by how much of a table its scans have read, from 0 to 1
+    /// @param reportsLimit whether the result gets a note if there are too many records
+    public boolean survey(DoublePredicate isWanted, long maxBytes, boolean reportsLimit) {
+        for (LogTable table : tables.values()) {
+            long planned = table.counters().offsetsPlanned.get();
+            long done = table.counters().offsetsDone.get();
+            if (done >= planned || !isWanted.test((double) done / planned)) continue;
+            if (!table.surveyScanned(maxBytes) && reportsLimit) table.onPartlySurveyed();
+        }
+        return restartIfOutdated();
+    }
+
+    /// Looks for a field that DuckDB does not know, also in records that the query does not cover. Returns whether the
+    /// columns have changed.
+    public boolean findField() {
+        tables.values().forEach(table -> table.surveyAll(SURVEY_BYTES, true));
+        return restartIfOutdated();
+    }
+
+    private boolean restartIfOutdated() {
+        boolean isOutdated = isOutdated();
+        if (isOutdated) restart();
+        return isOutdated;
+    }
+
+    /// Prepares another run.
+    public void restart() {
+        tables.values().forEach(LogTable::restart);
+    }
+
+    /// Prepares another run after records were deleted that a scan needed. It begins at the new start offsets.
+    public void reopen() {
+        context.reads().recover();
+        tables.values().forEach(LogTable::reopen);
+    }
+
+    /// The SQL type in microseconds, for the lower-case name of each column or field that has nanoseconds.
+    public Map<String, String> nanosecondNames() {
+        Map<String, String> types = new HashMap<>();
+        for (LogTable table : tables.values()) {
+            for (ScanColumn column : table.scanColumns())
+                SqlTypes.addNanosecondNames(column.name(), column.type(), types);
+        }
+        return types;
+    }
+
+    /// Why a column may not have the type, or may not exist, that a failed query expects.
+    public List<String> columnNotes() {
+        return tables.values().stream()
+                .flatMap(table -> table.columnNotes().stream())
+                .toList();
     }
 
     /// Why a scan failed. If there is one, report it instead of DuckDB's error.
     public Optional<Failure> failure() {
-        return reads.failure();
+        return context.reads().failure();
     }
 
-    public SqlStats stats(long elapsedMs) {
+    /// @param notes about the whole query; the first topic has them
+    public SqlStats stats(long elapsedMs, List<String> notes) {
+        List<SqlStats.Topic> topics = new ArrayList<>();
+        for (LogTable table : tables.values())
+            table.stats(topics.isEmpty() ? notes : List.of()).ifPresent(topics::add);
         long planned = sum(counters -> counters.offsetsPlanned);
         long copied = sum(counters -> counters.copiedRecords);
         return new SqlStats(
@@ -88,16 +200,14 @@ public final class TopicTables {
                 planned,
                 Math.min(planned, sum(counters -> counters.offsetsDone)),
                 sum(counters -> counters.logRecords) + copied,
-                reads.bytes(),
+                context.reads().bytes(),
                 copied,
-                tables.values().stream()
-                        .flatMap(table -> table.stats().stream())
-                        .toList());
+                topics);
     }
 
     /// Makes running and later reads fail at once.
     public void cancel() {
-        reads.cancel();
+        context.reads().cancel();
     }
 
     private long sum(Function<ScanCounters, AtomicLong> counter) {

@@ -52,16 +52,16 @@ class JsonColumnsTest {
     @Test
     void namesThatClashGetASuffix() throws SQLException {
         try (var query = over("{'ID':1,'id':2,'_offset':3,'':4,'a\\u0062':5,'ab':6,'x\\'y':7,'c1':8,'n\\u0000':9,"
-                + "'s':{'A':1,'a':2,'\\');':3},'chronik_scan':{'c1':10}}")) {
+                + "'s':{'A':1,'b':2,'\\');':3},'chronik_scan':{'c1':10}}")) {
             assertThat(
                             query.row(
-                                    "SELECT ID_1, id, _offset_1, _offset, field_1, ab, \"x\"\"y\", c1, n__1, s.A_1, s.a, s.\"\"\");\" FROM t"))
+                                    "SELECT ID_1, id, _offset_1, _offset, field_1, ab, \"x\"\"y\", c1, n__1, s.A, s.b, s.\"\"\");\" FROM t"))
                     .isEqualTo("1|2|3|0|4|6|7|8|9|1|2|3");
         }
     }
 
     @Test
-    void valuesOfAnotherTypeAreCountedOnceEvenInASelfJoin() throws SQLException {
+    void undecodableRecordsAreCountedOnceEvenInASelfJoin() throws SQLException {
         try (var query = over(
                 "{'n':1,'s':{'l':[1,2,3,4,5,6]},'mixed':1}",
                 "{'n':2,'mixed':'one'}",
@@ -69,16 +69,16 @@ class JsonColumnsTest {
                 "{'n':'many','s':{'l':[true,{}]}}",
                 "not json",
                 "[1]")) {
-            assertThat(query.columns()).isEqualTo("n BIGINT, s STRUCT(\"l\" BIGINT[]), mixed VARCHAR");
+            assertThat(query.columns()).isEqualTo("n VARCHAR, s STRUCT(\"l\" JSON[]), mixed VARCHAR");
             assertThat(
                             query.row(
-                                    "SELECT sum(a.n), sum(b.n + len(b.s.l)), max(a.mixed) FROM t a JOIN t b ON a._offset + 1 = b._offset + 1"))
-                    .isEqualTo("6|7|one");
-            assertThat(query.stats().mismatchedValues()).isEqualTo(3);
+                                    "SELECT max(a.n), sum(len(b.s.l)), max(a.mixed) FROM t a JOIN t b ON a._offset + 1 = b._offset + 1"))
+                    .isEqualTo("many|8|one");
+            assertThat(query.stats().mismatchedValues()).isZero();
             assertThat(query.stats().undecodableRecords()).isEqualTo(2);
             assertThat(query.stats().notes())
                     .anyMatch(note -> note.contains("offset 4 of t-0") && note.contains("not valid JSON"))
-                    .anyMatch(note -> note.contains("column n") && note.contains("offset 3 of t-0"));
+                    .anyMatch(note -> note.contains("text in t (n, mixed)"));
         }
     }
 
@@ -122,8 +122,8 @@ class JsonColumnsTest {
                 .mapToObj(i -> "'f" + i + "':" + i)
                 .collect(Collectors.joining(",", "{", "}"));
         try (var query = over(wide, "{'a':1,'wide':" + wide + "}")) {
-            assertThat(query.table.columns()).hasSizeLessThan(1_000);
-            assertThat(query.tables.findField("F9999")).isTrue();
+            query.tables.require(Set.of("f9999"));
+            assertThat(query.table.columns()).hasSize(TableColumn.FIXED.size() + 1_001);
             query.run("CREATE VIEW t AS " + query.table.select(ScanBounds.ALL, Set.of("a", "f9999", "wide")::contains));
             assertThat(query.run("SELECT sum(a), sum(f9999), max(wide->>'f77') FROM t"))
                     .containsExactly("1|9999|77");

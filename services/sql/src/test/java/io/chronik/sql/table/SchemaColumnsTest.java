@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
@@ -70,13 +71,55 @@ class SchemaColumnsTest {
     }
 
     @Test
+    void aRenamedFieldKeepsItsValuesAlsoWhenTheAliasIsGone() throws Exception {
+        String record =
+                "{'type':'record','name':'R','fields':[{'name':'%s','type':'long','default':0,'aliases':[%s]}]}";
+        append(SchemaType.AVRO, record.formatted("amount", ""), "{'amount':100}");
+        append(SchemaType.AVRO, record.formatted("total", "'amount'"), "{'total':5}");
+        append(SchemaType.AVRO, record.formatted("total", ""), "{'total':1}");
+        try (var query = query()) {
+            assertThat(query.columns()).isEqualTo("total BIGINT");
+            assertThat(query.row("SELECT sum(total), min(_value) FROM t")).isEqualTo("106|{\"amount\":100}");
+        }
+    }
+
+    @Test
+    void aLaterVersionGivesItsLogicalTypesAndDefaults() throws Exception {
+        String record =
+                "{'type':'record','name':'R','fields':[{'name':'seen','type':%s},{'name':'name','type':'%s'}%s]}";
+        append(SchemaType.AVRO, record.formatted("'long'", "string", ""), "{'seen':1000,'name':'é'}");
+        append(
+                SchemaType.AVRO,
+                record.formatted(
+                        "{'type':'long','logicalType':'timestamp-millis'}",
+                        "bytes",
+                        ",{'name':'days','type':{'type':'array','items':{'type':'int','logicalType':'date'}},'default':[1]}"),
+                "{'seen':2000,'name':'\\u00c3\\u00a9','days':[]}");
+        try (var query = query()) {
+            assertThat(query.rows("SELECT seen, decode(name), days FROM t"))
+                    .containsExactly("1970-01-01 00:00:01+00|é|[1970-01-02]", "1970-01-01 00:00:02+00|é|[]");
+        }
+    }
+
+    @Test
+    void aRecordGetsNoDefaultOfAnotherBranch() throws Exception {
+        String union = "[{'type':'record','name':'Paid','fields':[{'name':'amount','type':'int'}]},"
+                + "{'type':'record','name':'Shipped','fields':[{'name':'parcels','type':'int','default':1}]}]";
+        append(SchemaType.AVRO, union, "{'amount':5}");
+        append(SchemaType.AVRO, union, "{'parcels':2}");
+        try (var query = query()) {
+            assertThat(query.rows("SELECT amount, parcels FROM t")).containsExactly("5|null", "null|2");
+        }
+    }
+
+    @Test
     void aJsonSchemaIsCompletedByTheRecords() throws Exception {
         append(
                 SchemaType.JSON,
                 "{'type':'object','properties':{'a':{'type':'number'},'day':{'type':'string','format':'date'}}}",
                 "{'a':1,'extra':true}");
         try (var query = query()) {
-            assertThat(query.columns()).isEqualTo("a DOUBLE, extra BOOLEAN, day DATE");
+            assertThat(query.columns()).isEqualTo("a DOUBLE, day DATE, extra BOOLEAN");
             assertThat(query.row("SELECT a, extra, day FROM t")).isEqualTo("1.0|true|null");
         }
     }
@@ -121,11 +164,29 @@ class SchemaColumnsTest {
 
     private RegistryResponse respond(RegistryRequest request) {
         if (registryStatus != 200) return RegistryResponse.error(registryStatus, "rejected");
-        int id =
-                request.path().contains("ids") ? Integer.parseInt(request.path().getLast()) : 0;
+        List<String> path = request.path();
+        if (path.getFirst().equals("subjects") && !path.get(1).equals("t-value"))
+            return RegistryResponse.error(40401, "Subject not found");
+        // Each schema is a version of the topic's subject, whose number is its id.
+        if (path.equals(List.of("subjects", "t-value", "versions")))
+            return RegistryResponse.ok(
+                    Json.line(IntStream.rangeClosed(1, schemas.size()).boxed().toList()));
+        String number = path.get(path.getFirst().equals("subjects") ? 3 : 2);
+        int id = number.equals("latest") ? schemas.size() : Integer.parseInt(number);
         if (id < 1 || id > schemas.size()) return RegistryResponse.error(40403, "Schema not found");
+        if (path.getLast().equals("versions"))
+            return RegistryResponse.ok(Json.line(List.of(Map.of("subject", "t-value", "version", id))));
         SchemaSource schema = schemas.get(id - 1);
-        return new RegistryResponse(
-                200, Json.line(Map.of("schemaType", schema.type().name(), "schema", schema.text())));
+        return RegistryResponse.ok(Json.line(Map.of(
+                "subject",
+                "t-value",
+                "version",
+                id,
+                "id",
+                id,
+                "schemaType",
+                schema.type().name(),
+                "schema",
+                schema.text())));
     }
 }

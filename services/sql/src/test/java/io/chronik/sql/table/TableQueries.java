@@ -27,7 +27,7 @@ final class TableQueries implements AutoCloseable {
     TableQueries(TopicSource source, String topic, TableCopies copies) throws SQLException {
         connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:");
         run("SET TimeZone = 'UTC'");
-        tables = new TopicTables(connection, source, copies);
+        tables = new TopicTables(connection, source, copies, 2);
         table = tables.open(topic).orElseThrow();
     }
 
@@ -62,7 +62,7 @@ final class TableQueries implements AutoCloseable {
     }
 
     SqlStats.Topic stats() {
-        return tables.stats(0).topics().getFirst();
+        return tables.stats(0, List.of()).topics().getFirst();
     }
 
     List<String> run(String sql) throws SQLException {

@@ -43,11 +43,11 @@ class TopicRowsTest {
     }
 
     @Test
-    void textOutsideTheSampleIsCountedAndANewFieldIsFound() {
+    void textAndNewFieldsOutsideTheSampleAreFound() {
         fillAround("{\"n\":\"many\",\"rare\":7,\"s\":{\"m\":1,\"deep\":8}}");
-        TestEngine.Result result = engine().run("SELECT sum(n), sum(rare), sum(s.deep) FROM t");
-        assertThat(result.lines()).containsExactly("19999|7|8");
-        assertThat(result.last().stats().topics().getFirst().mismatchedValues()).isEqualTo(1);
+        TestEngine.Result result = engine().run("SELECT max(n), sum(rare), sum(s.deep) FROM t");
+        assertThat(result.lines()).containsExactly("many|7|8");
+        assertThat(result.last().stats().topics().getFirst().mismatchedValues()).isZero();
         assertThat(engine().run("SELECT missing FROM t").error().message()).contains("missing");
     }
 

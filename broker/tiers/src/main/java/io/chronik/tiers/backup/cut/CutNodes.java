@@ -1,6 +1,6 @@
 package io.chronik.tiers.backup.cut;
 
-import io.chronik.server.coordinator.CommitPause;
+import io.chronik.api.records.CommitPause;
 import io.chronik.tiers.copy.CutMark;
 import java.util.Collection;
 import java.util.List;

@@ -1,9 +1,7 @@
 package io.chronik.tiers.backup.cut;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.TopicImage;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.tiers.copy.CutMark;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 
 /// Takes one cut: it pauses commits, has the leaders mark their high watermarks, and resumes. No timeout decides
 /// whether the result is consistent: the coordinators' counts and the leader epochs do. Blocks.
@@ -36,7 +33,7 @@ final class CutTaker {
     PendingCut take(long cutId, long nowMs) {
         ClusterImage before = images.get();
         Collection<List<Uuid>> stages = MarkOrder.stages(before);
-        boolean pauses = !coordinators(before).isEmpty();
+        boolean pauses = !CommitPause.coordinators(before).isEmpty();
         List<CommitPause.Shard> paused = pauses ? shards(new CutNodes.PauseCommits()) : List.of();
         List<CutMark> marks = new ArrayList<>();
         for (List<Uuid> topicIds : stages)
@@ -44,7 +41,8 @@ final class CutTaker {
         List<CommitPause.Shard> resumed = pauses ? shards(new CutNodes.ResumeCommits()) : List.of();
         ClusterImage after = images.get();
         Map<Integer, Long> counts = commitCounts(paused, after);
-        boolean isAtomic = counts.size() == coordinators(after).size() && counts.equals(commitCounts(resumed, after));
+        boolean isAtomic =
+                counts.size() == CommitPause.coordinators(after).size() && counts.equals(commitCounts(resumed, after));
         Set<String> committedTo = Stream.concat(paused.stream(), resumed.stream())
                 .flatMap(shard -> shard.topics().stream())
                 .collect(Collectors.toSet());
@@ -53,21 +51,11 @@ final class CutTaker {
 
     /// By partition, of the coordinators that had no commit under way and have not been replaced.
     private static Map<Integer, Long> commitCounts(List<CommitPause.Shard> shards, ClusterImage image) {
-        List<PartitionImage> states = coordinators(image);
         Map<Integer, Long> counts = new HashMap<>();
         for (CommitPause.Shard shard : shards) {
-            if (shard.isDrained()
-                    && shard.partition() < states.size()
-                    && states.get(shard.partition()).leaderEpoch() == shard.leaderEpoch())
-                counts.put(shard.partition(), shard.commitCount());
+            if (shard.isDrained() && shard.isCurrent(image)) counts.put(shard.partition(), shard.commitCount());
         }
         return counts;
-    }
-
-    private static List<PartitionImage> coordinators(ClusterImage image) {
-        return image.topic(Topic.TRANSACTION_STATE_TOPIC_NAME)
-                .map(TopicImage::partitions)
-                .orElse(List.of());
     }
 
     private List<CommitPause.Shard> shards(CutNodes.Request request) {

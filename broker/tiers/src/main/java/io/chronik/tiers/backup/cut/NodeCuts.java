@@ -2,11 +2,10 @@ package io.chronik.tiers.backup.cut;
 
 import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
-import io.chronik.base.Backoff;
+import io.chronik.api.records.CommitPause;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.copy.Copier;
 import java.util.Collection;
@@ -17,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.Uuid;
 
 /// Carries the requests of a cut between nodes, and serves them on this one. Thread-safe.
@@ -26,14 +24,6 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
             new Extension<>(Tags.PEER_CUT, "consistent backups", CutNodes.Request.class, CutNodes.Response.class),
             PeerNetwork.Purpose.BACKUP,
             5_000);
-
-    /// How long commits wait if the controller never resumes them.
-    private static final long PAUSE_MS = 2_000;
-
-    /// A commit that takes longer is stalled, and the others do not wait for it.
-    private static final long DRAIN_MS = 1_000;
-
-    private static final Backoff POLLS = new Backoff(1, 32);
 
     @Override
     public Map<Integer, CutNodes.Response> send(Collection<Integer> nodeIds, CutNodes.Request request) {
@@ -54,8 +44,8 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
 
     private CutNodes.Response serve(CutNodes.Request request) {
         return switch (request) {
-            case PauseCommits() -> new CutNodes.Response(drain(), List.of());
-            case ResumeCommits() -> new CutNodes.Response(pause(0), List.of());
+            case PauseCommits() -> new CutNodes.Response(cluster.commits().drain(CommitPause.BACKUP), List.of());
+            case ResumeCommits() -> new CutNodes.Response(cluster.commits().resume(CommitPause.BACKUP), List.of());
             case MarkTopics(long cutId, List<Uuid> topicIds) -> {
                 Set<Uuid> wanted = Set.copyOf(topicIds);
                 yield new CutNodes.Response(
@@ -65,29 +55,6 @@ public record NodeCuts(ClusterContext cluster, Copier copier) implements CutNode
             case GetMarks(List<Long> cutIds) ->
                 new CutNodes.Response(List.of(), copier.marks(cutIds).join());
         };
-    }
-
-    private List<CommitPause.Shard> drain() {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MS);
-        for (long waitMs = POLLS.firstMs(); ; waitMs = POLLS.after(waitMs)) {
-            List<CommitPause.Shard> shards = pause(PAUSE_MS);
-            long oldestMs = shards.stream()
-                    .mapToLong(CommitPause.Shard::committingMs)
-                    .max()
-                    .orElse(-1);
-            if (oldestMs < 0 || oldestMs >= DRAIN_MS || System.nanoTime() - endNs >= 0) return shards;
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(waitMs));
-        }
-    }
-
-    private List<CommitPause.Shard> pause(long durationMs) {
-        List<CompletableFuture<CommitPause.Shard>> shards =
-                cluster.coordinators().commits().pause(durationMs);
-        awaitAll(shards, DRAIN_MS);
-        return shards.stream()
-                .filter(NodeCuts::hasSucceeded)
-                .map(CompletableFuture::resultNow)
-                .toList();
     }
 
     private static void awaitAll(Collection<? extends CompletableFuture<?>> futures, long timeoutMs) {

@@ -3,11 +3,11 @@ package io.chronik.tiers.backup.cut;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.records.CommitPause;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.server.coordinator.CommitPause;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.SampleImages;

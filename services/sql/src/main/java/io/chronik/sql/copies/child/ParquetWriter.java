@@ -11,8 +11,8 @@ import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.syntax.SqlNames;
+import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.TableColumn;
-import io.chronik.sql.table.TableCopies;
 import io.chronik.sql.table.TopicTable;
 import io.chronik.sql.table.TopicTables;
 import java.io.IOException;
@@ -47,12 +47,12 @@ public final class ParquetWriter {
     /// @throws Failure if the records cannot be read, or the file cannot be written
     public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
         try (DuckDBConnection connection = open()) {
-            TopicTables tables = new TopicTables(connection, source, TableCopies.NONE);
+            TopicTables tables = new TopicTables(connection, source);
             TopicTable table = tables.open(topic.name())
                     .filter(found -> found.topic().id().equals(topic.id()))
                     .orElseThrow(() -> new Failure("the topic has been deleted"));
             // Before any widening, which depends on the range and would make the topic's layout seem to change.
-            long layout = layoutOf(table.columns());
+            long layout = layoutOf(table.columns(), table.facts());
             long rowGroup = rowGroupRecords(topic, range);
             long records;
             long end;
@@ -68,7 +68,7 @@ public final class ParquetWriter {
                     source.endLimit();
                 }
             } while (tables.widenColumns());
-            FileContents contents = new FileContents(columnsOf(table), table.counts());
+            FileContents contents = new FileContents(columnsOf(table), table.counts(), table.facts());
             return new WrittenFile(
                     end, layout, records, source.limitedBytes(), Files.size(path), Checksums.crc32c(path), contents);
         } catch (SQLException | IOException e) {
@@ -113,8 +113,9 @@ public final class ParquetWriter {
     }
 
     /// Ignores the order of the columns, because readers find them by name.
-    private static long layoutOf(List<TableColumn> columns) {
-        String text = columns.stream().map(TableColumn::toString).sorted().collect(Collectors.joining("\n"));
+    private static long layoutOf(List<TableColumn> columns, ColumnFacts facts) {
+        String text =
+                columns.stream().map(TableColumn::toString).sorted().collect(Collectors.joining("\n")) + facts.bases();
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
     }
 

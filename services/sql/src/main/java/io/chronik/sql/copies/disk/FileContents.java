@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.extension.MalformedMessage;
 import io.chronik.admin.extension.RecordCodec;
+import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.util.zip.CRC32C;
 /// hexadecimal and JSON.
 ///
 /// @param columns as the table has them, in the file's order
-public record FileContents(List<TableColumn> columns, DecodingCounts counts) {
+public record FileContents(List<TableColumn> columns, DecodingCounts counts, ColumnFacts facts) {
     private static final int CHECKSUM_CHARS = 8;
 
     /// @throws IOException also if it is damaged

@@ -5,11 +5,12 @@ import java.util.regex.Pattern;
 
 /// The SQL that the writer and the readers of copies share.
 public final class ParquetSql {
-    private static final Pattern TIME = Pattern.compile("\\bTIME\\b(?! ZONE)");
+    private static final Pattern TIME = Pattern.compile("\\b(TIME|TIME_NS|TIMESTAMP_NS|TIMESTAMPTZ_NS)\\b(?! ZONE)");
 
     private ParquetSql() {}
 
-    /// The type that a file has for a column of this type. Spark rejects a file with a time of day, so that is text.
+    /// The type that a file has for a column of this type. Spark rejects a file with a time of day or with
+    /// nanoseconds, so those are text.
     public static String storedType(String type) {
         // Every second part is the quoted name of a field.
         String[] parts = type.split("\"", -1);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public record CopyFile(
         long start, long end, Origin origin, long layout, long records, long logBytes, long sizeBytes, int crc32c) {
     /// A file of another version is replaced.
-    private static final String VERSION = "v1";
+    private static final String VERSION = "v2";
 
     private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})-" + VERSION
             + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-(\\d+)-([0-9a-f]+)\\.parquet");

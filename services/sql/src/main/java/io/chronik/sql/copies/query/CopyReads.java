@@ -1,12 +1,11 @@
 package io.chronik.sql.copies.query;
 
-import static java.util.Objects.requireNonNull;
-
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.plan.CopyFile;
 import io.chronik.sql.syntax.SqlNames;
+import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
@@ -16,8 +15,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the SQL that reads some columns from files, for one use of a topic.
 final class CopyReads {
@@ -25,23 +25,51 @@ final class CopyReads {
     /// DuckDB skips row groups by offset.
     private static final int MAX_FILTERED_SCANS = 16;
 
+    private static final Pattern SUFFIXED = Pattern.compile("(?s).*_\\d+");
+
+    private final TableCopies.Use use;
     private final List<TableColumn> wanted;
     private final Map<List<TableColumn>, List<Piece>> byColumns = new LinkedHashMap<>();
 
     private record Piece(Path path, boolean isWhole, TableCopies.Part part) {}
 
-    CopyReads(List<TableColumn> wanted) {
-        this.wanted = wanted;
+    CopyReads(TableCopies.Use use) {
+        this.use = use;
+        this.wanted = use.columns();
     }
 
-    /// Whether a file has the values that the log would give for the wanted columns.
+    /// Whether a file has the values that the log would give for the wanted columns, and no other that the query would
+    /// use. Otherwise the query reads the log, and so finds what its table lacks.
+    boolean isUsable(FileContents contents) {
+        ColumnFacts facts = contents.facts();
+        Map<String, String> stored = typesOf(contents.columns());
+        Map<String, String> needed = typesOf(wanted);
+        return facts.hasFields() == use.hasFields()
+                && facts.bases().stream().allMatch(use.isCurrent())
+                && wanted.stream().allMatch(column -> canRead(column, stored.get(column.name()), facts))
+                && contents.columns().stream()
+                        .filter(column -> !column.equals(TableColumn.TOMBSTONE))
+                        .allMatch(column -> needed.containsKey(column.name())
+                                || !use.isMentioned().test(column.name()));
+    }
+
+    private static boolean canRead(TableColumn column, @Nullable String storedType, ColumnFacts facts) {
+        // A name with a suffix can stand for a field that the file has under its own name.
+        if (storedType == null)
+            return !facts.lacksFields() && !SUFFIXED.matcher(column.name()).matches();
+        return storedType.equals(column.type())
+                || (storedType.equals("BIGINT")
+                        && column.type().equals("DOUBLE")
+                        && !facts.largeIntegerColumns().contains(column.name()));
+    }
+
+    /// Whether the file has the wanted columns just as the table does.
     boolean hasColumns(FileContents contents) {
-        Set<TableColumn> stored = new HashSet<>(contents.columns());
-        return wanted.stream()
-                .allMatch(column -> stored.contains(column)
-                        || (column.type().equals("DOUBLE")
-                                && stored.contains(new TableColumn(column.name(), "BIGINT"))
-                                && !contents.counts().mismatchedValues().containsKey(column.name())));
+        return new HashSet<>(contents.columns()).containsAll(wanted);
+    }
+
+    private static Map<String, String> typesOf(List<TableColumn> columns) {
+        return columns.stream().collect(Collectors.toMap(TableColumn::name, TableColumn::type));
     }
 
     /// Reads `range` from the file, unless that is only a part of it and its counts are therefore unknown.
@@ -83,10 +111,11 @@ final class CopyReads {
     }
 
     private TableCopies.Replacement scan(List<TableColumn> stored, List<Piece> pieces, String filter) {
-        Map<String, String> types = stored.stream().collect(Collectors.toMap(TableColumn::name, TableColumn::type));
+        Map<String, String> types = typesOf(stored);
         String columns = wanted.stream()
-                .map(column -> ParquetSql.cast(
-                        column, ParquetSql.storedType(requireNonNull(types.get(column.name()))), column.type()))
+                .map(column -> types.containsKey(column.name())
+                        ? ParquetSql.cast(column, ParquetSql.storedType(types.get(column.name())), column.type())
+                        : "CAST(NULL AS " + column.type() + ") AS " + column.quotedName())
                 .collect(Collectors.joining(", "));
         String paths = pieces.stream()
                 .map(piece -> SqlNames.literal(piece.path().toString()))

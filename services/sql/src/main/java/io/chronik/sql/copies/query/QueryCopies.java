@@ -4,12 +4,12 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.storage.StorageStatus.Use;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.CopyFile;
-import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,21 +86,20 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     }
 
     @Override
-    public List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, List<TableColumn> columns) {
+    public List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use) {
         Path copies = TopicFiles.directory(sqlDirectory, topic.id());
         if (ranges.isEmpty() || !Files.isDirectory(copies)) return List.of();
         Map<Integer, List<OffsetRange>> byPartition =
                 ranges.stream().collect(Collectors.groupingBy(OffsetRange::partition));
-        CopyReads reads = new CopyReads(columns);
+        CopyReads reads = new CopyReads(use);
         boolean lacksColumns = false;
         for (CopiesRequest.Entry entry : ask(new CopiesRequest.FindCopies(topic.id(), ranges))) {
             CopyFile file = entry.file();
             Optional<Borrowed> found = borrow(TopicFiles.path(copies, entry.partition(), file), entry);
             if (found.isEmpty()) continue;
-            if (!reads.hasColumns(found.get().contents())) {
-                lacksColumns = true;
-                continue;
-            }
+            boolean isUsable = reads.isUsable(found.get().contents());
+            lacksColumns |= !isUsable || !reads.hasColumns(found.get().contents());
+            if (!isUsable) continue;
             for (OffsetRange range : byPartition.getOrDefault(entry.partition(), List.of())) {
                 OffsetRange part = range.from(file.start()).before(file.end());
                 if (!part.isEmpty())

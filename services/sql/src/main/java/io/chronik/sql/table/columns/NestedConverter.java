@@ -23,40 +23,31 @@ import org.jspecify.annotations.Nullable;
 public final class NestedConverter {
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
-    /// @param labels each member's name in SQL as a JSON string, with a colon
-    private record Layout(MemberPositions positions, List<byte[]> labels, List<byte[]> defaults) {}
+    /// @param labels each member's name as a JSON string, with a colon
+    private record Layout(MemberPositions positions, List<byte[]> labels) {}
 
     private final ScalarConverter scalars = new ScalarConverter();
     private final IdentityHashMap<Struct, Layout> layouts = new IdentityHashMap<>();
     private TextBuffer out = new TextBuffer(0);
     private int mismatches;
-    private boolean isTooWide;
 
     /// Null if the whole value does not fit.
     public byte @Nullable [] convert(DataType type, byte[] in, int start, int end) {
         out = new TextBuffer(end - start + 16);
         mismatches = 0;
-        isTooWide = false;
         write(type, in, start, end);
         byte[] json = out.toArray();
         return json[0] == 'n' ? null : json;
     }
 
-    /// How many parts of the last value did not fit.
+    /// How many parts of the last value did not fit, including objects with a field that their struct lacks.
     public int mismatches() {
         return mismatches;
-    }
-
-    /// Whether a part of the last value needs a wider type.
-    public boolean isTooWide() {
-        return isTooWide;
     }
 
     private void write(DataType type, byte[] in, int start, int end) {
         if (in[start] == 'n') {
             out.append(NULL);
-        } else if (SqlTypes.isOpaque(type)) {
-            JsonStrings.copyValue(in, start, end, out);
         } else if (type instanceof Scalar || type instanceof Decimal) {
             writeScalar(type, in, start, end);
         } else if (type instanceof ListOf list && in[start] == '[') {
@@ -76,9 +67,7 @@ public final class NestedConverter {
     }
 
     private void writeScalar(DataType type, byte[] in, int start, int end) {
-        ScalarConverter.Fit fit = scalars.convert(type, in, start, end);
-        isTooWide |= fit == ScalarConverter.Fit.TOO_WIDE || type == Scalar.UNKNOWN;
-        if (fit != ScalarConverter.Fit.FITS) writeMismatch();
+        if (!scalars.convert(type, in, start, end)) writeMismatch();
         else if (SqlTypes.transport(type) == SqlTypes.Transport.VARCHAR) JsonStrings.quote(scalars.text(), out);
         else out.append(in, start, end);
     }
@@ -87,14 +76,12 @@ public final class NestedConverter {
         Layout layout = layouts.computeIfAbsent(struct, NestedConverter::layout);
         MemberPositions found = layout.positions();
         JsonScanner.object(in, start, end, found);
+        if (found.hasNew()) mismatches++;
         out.append('{');
         for (int i = 0; i < struct.members().size(); i++) {
-            byte[] absent = layout.defaults().get(i);
-            if (!found.has(i) && absent[0] == 'n') continue;
+            if (!found.has(i)) continue;
             out.append(layout.labels().get(i));
-            DataType type = struct.members().get(i).type();
-            if (found.has(i)) write(type, in, found.start(i), found.end(i));
-            else write(type, absent, 0, absent.length);
+            write(struct.members().get(i).type(), in, found.start(i), found.end(i));
             out.append(',');
         }
         out.close('}');
@@ -118,15 +105,10 @@ public final class NestedConverter {
     }
 
     private static Layout layout(Struct struct) {
-        List<Member> members = struct.members();
+        List<String> names = struct.members().stream().map(Member::name).toList();
         return new Layout(
-                new MemberPositions(members.stream().map(Member::name).toList()),
-                SqlTypes.names(members, List.of()).stream()
-                        .map(NestedConverter::label)
-                        .toList(),
-                members.stream()
-                        .map(member -> "null".getBytes(StandardCharsets.UTF_8))
-                        .toList());
+                new MemberPositions(names, List.of(), _ -> true),
+                names.stream().map(NestedConverter::label).toList());
     }
 
     private static byte[] label(String name) {

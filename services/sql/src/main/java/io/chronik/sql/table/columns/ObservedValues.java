@@ -3,152 +3,241 @@ package io.chronik.sql.table.columns;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.DataType.Decimal;
 import io.chronik.schemas.DataType.ListOf;
+import io.chronik.schemas.DataType.MapOf;
 import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
 import io.chronik.schemas.DataType.Struct;
+import io.chronik.schemas.DataType.Union;
 import io.chronik.sql.table.json.IsoTime;
-import io.chronik.sql.table.json.JsonNumbers;
 import io.chronik.sql.table.json.JsonScanner;
+import io.chronik.sql.table.json.JsonStrings;
+import io.chronik.sql.table.json.TextBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What kinds of values were seen at one place in JSON records, such as in one field. Not thread-safe.
+/// What is known about the values at one place in records, such as in one field, and the type that holds them all.
+/// That type does not depend on the order of the records. Not thread-safe.
 final class ObservedValues {
-    static final int MAX_COLUMNS = 1_000;
     static final int MAX_STRUCT_FIELDS = 200;
-
-    /// With fewer values of one kind, a field is text.
-    private static final int DOMINANT_PERCENT = 75;
-
-    /// With fewer dates among its strings, a field is text.
-    private static final int DATE_PERCENT = 95;
-
+    private static final int MAX_TOP_FIELDS = 20_000;
     private static final int MAX_NAME_CHARS = 255;
 
-    /// Shared by all places in a topic.
-    static final class Budget {
+    /// Shared by all places of a [TopicShape].
+    static final class Context {
+        /// It bounds the memory. An object with a further field is JSON.
+        private static final int MAX_PLACES = 60_000;
+
         private final IsoTime time = new IsoTime();
-        private int nestedFieldsLeft = DataType.MAX_FIELDS;
+        int places;
+
+        /// Whether new fields are sorted by name behind the others, because they may be met in any order.
+        boolean isLate;
+
+        /// Top-level names that are taken also beyond the limits.
+        Predicate<String> isRequired = _ -> false;
     }
 
-    private final Budget budget;
+    private final Context context;
     private final int depth;
-    private final Map<String, ObservedValues> members = new LinkedHashMap<>();
+    private final byte[] quotedName;
+    private final ObservedScalars scalars = new ObservedScalars();
+    private Map<String, ObservedValues> members = Map.of();
+
+    /// Of an array, or of a map.
     private @Nullable ObservedValues elements;
-    private long booleans;
-    private long numbers;
-    private long strings;
-    private long dates;
-    private long arrays;
-    private long objects;
-    private DataType numberType = Scalar.LONG;
-    private IsoTime.Form dateForm = IsoTime.Form.DATE;
-    private boolean hasTooManyFields;
 
-    ObservedValues(Budget budget, int depth) {
-        this.budget = budget;
+    /// The member that came first in the last object, and the one that came after this one.
+    private @Nullable ObservedValues first;
+
+    private @Nullable ObservedValues next;
+    private boolean isObject;
+    private boolean isArray;
+    private boolean isMap;
+    private boolean isAny;
+    private boolean isLate = true;
+    private boolean isDeclared;
+    private boolean lacksFields;
+    private int undeclaredCount;
+
+    ObservedValues(Context context, int depth, String name) {
+        this.context = context;
         this.depth = depth;
+        TextBuffer quoted = new TextBuffer(name.length() + 2);
+        JsonStrings.quote(name.getBytes(StandardCharsets.UTF_8), quoted);
+        quotedName = quoted.toArray();
+        context.places++;
     }
 
-    /// @param weight 1, or 0 for a value that only widens number and date types, or types a field that was always null
-    /// @param required the name of a top-level field that is taken even beyond the limits
-    void add(byte[] in, int start, int end, int weight, String required) {
-        if (depth > 0 && count() == 0) weight = 1;
-        switch (in[start]) {
-            case 'n' -> {}
-            case 't', 'f' -> booleans += weight;
-            case '"' -> addString(in, start, end, weight);
-            case '[' -> addArray(in, start, end, weight);
-            case '{' -> addObject(in, start, end, weight, required);
-            default -> addNumber(in, start, end, weight);
+    /// Comes before any value.
+    void declare(DataType type) {
+        switch (type) {
+            case Scalar scalar -> {
+                isAny |= scalar == Scalar.ANY;
+                scalars.declare(scalar);
+            }
+            case Decimal decimal -> scalars.declare(decimal);
+            case Union union -> union.branches().forEach(this::declare);
+            case ListOf list -> {
+                isArray = true;
+                elements().declare(list.element());
+            }
+            case MapOf map -> {
+                isMap = true;
+                elements().declare(map.value());
+            }
+            case Struct struct -> {
+                isObject = true;
+                for (Member field : struct.members()) {
+                    ObservedValues member = member(field.name());
+                    member.isDeclared = true;
+                    member.isLate = false;
+                    member.declare(field.type());
+                }
+            }
         }
     }
 
-    private void addString(byte[] in, int start, int end, int weight) {
-        strings += weight;
-        IsoTime.Form form = budget.time.read(in, start + 1, end - 1);
-        if (form == IsoTime.Form.NONE) return;
-        dates += weight;
-        if (form.compareTo(dateForm) > 0) dateForm = form;
+    /// Adds the valid value at `at`, and returns the position after it.
+    int add(byte[] in, int at, int end) {
+        boolean isNested = in[at] == '{' || in[at] == '[';
+        isAny |= isNested && depth >= DataType.MAX_DEPTH && !(isObject || isArray || isMap);
+        if (isNested && !isAny) return in[at] == '{' ? addObject(in, at, end) : addArray(in, at, end);
+        int after = JsonScanner.value(in, at, end);
+        if (!isAny && in[at] != 'n') scalars.add(in, at, after, context.time);
+        return after;
     }
 
-    private void addNumber(byte[] in, int start, int end, int weight) {
-        numbers += weight;
-        if (JsonNumbers.isLong(in, start, end)) return;
-        boolean isExact = JsonNumbers.isInteger(in, start, end)
-                && JsonNumbers.digitCount(in, start, end) <= TypeMerge.MAX_DECIMAL_DIGITS;
-        numberType = TypeMerge.both(numberType, isExact ? new Decimal(TypeMerge.MAX_DECIMAL_DIGITS, 0) : Scalar.DOUBLE);
+    private int addArray(byte[] in, int start, int end) {
+        isArray = true;
+        ObservedValues all = elements();
+        int at = JsonScanner.space(in, start + 1, end);
+        while (in[at] != ']') at = afterItem(in, all.add(in, at, end), end);
+        return at + 1;
     }
 
-    private void addArray(byte[] in, int start, int end, int weight) {
-        arrays += weight;
-        if (depth >= DataType.MAX_DEPTH) return;
-        if (elements == null) elements = new ObservedValues(budget, depth + 1);
-        ObservedValues all = elements;
-        JsonScanner.forEachElement(in, start, end, (from, to) -> all.add(in, from, to, weight, ""));
-    }
-
-    private void addObject(byte[] in, int start, int end, int weight, String required) {
-        objects += weight;
-        if (depth >= DataType.MAX_DEPTH || (depth > 0 && hasTooManyFields)) return;
-        int limit = depth > 0 ? MAX_STRUCT_FIELDS : columnLimit(in, start, end);
-        JsonScanner.forEachMember(in, start, end, (name, from, to) -> {
-            ObservedValues member = members.get(name);
-            if (member == null && weight > 0)
-                member = newMember(name, !name.isEmpty() && name.equalsIgnoreCase(required) ? 2 * limit : limit);
-            if (member != null) member.add(in, from, to, weight, "");
-        });
-    }
-
-    /// Records with too many fields leave room for the fields of ordinary records.
-    private static int columnLimit(byte[] in, int start, int end) {
-        if (end - start < 4 * MAX_COLUMNS) return MAX_COLUMNS;
-        int[] count = {0};
-        JsonScanner.forEachMember(in, start, end, (_, _, _) -> count[0]++);
-        return count[0] > MAX_COLUMNS ? MAX_COLUMNS * 3 / 4 : MAX_COLUMNS;
-    }
-
-    private @Nullable ObservedValues newMember(String name, int limit) {
-        if (members.size() >= limit || name.length() > MAX_NAME_CHARS || (depth > 0 && budget.nestedFieldsLeft == 0)) {
-            hasTooManyFields = true;
-            return null;
+    private int addObject(byte[] in, int start, int end) {
+        isObject |= !isMap;
+        ObservedValues previous = null;
+        int at = JsonScanner.space(in, start + 1, end);
+        while (in[at] != '}') {
+            // Records usually repeat the names of the one before, so a comparison replaces the lookup.
+            ObservedValues member = previous == null ? first : previous.next;
+            int nameEnd = member == null ? end : Math.min(end, at + member.quotedName.length);
+            if (member == null || !Arrays.equals(in, at, nameEnd, member.quotedName, 0, member.quotedName.length)) {
+                nameEnd = JsonScanner.value(in, at, end);
+                member = isMap ? null : admit(new String(JsonStrings.unquote(in, at, nameEnd), StandardCharsets.UTF_8));
+                if (previous == null) first = member;
+                else previous.next = member;
+            }
+            at = JsonScanner.afterSeparator(in, nameEnd, end);
+            if (member != null) member.isLate &= context.isLate;
+            ObservedValues place = isMap ? elements() : member;
+            at = afterItem(in, place == null ? JsonScanner.value(in, at, end) : place.add(in, at, end), end);
+            previous = member;
         }
-        if (depth > 0) budget.nestedFieldsLeft--;
-        ObservedValues member = new ObservedValues(budget, depth + 1);
-        members.put(name, member);
-        return member;
+        return at + 1;
     }
 
-    boolean hasTooManyFields() {
-        return hasTooManyFields;
+    private static int afterItem(byte[] in, int itemEnd, int end) {
+        int at = JsonScanner.space(in, itemEnd, end);
+        return in[at] == ',' ? JsonScanner.space(in, at + 1, end) : at;
     }
 
-    private long count() {
-        return booleans + numbers + strings + arrays + objects;
+    private @Nullable ObservedValues admit(String name) {
+        ObservedValues known = members.get(name);
+        if (known != null) return known;
+        boolean hasRoom = undeclaredCount < (depth == 0 ? MAX_TOP_FIELDS : MAX_STRUCT_FIELDS)
+                && name.length() <= MAX_NAME_CHARS
+                && context.places < Context.MAX_PLACES;
+        if (hasRoom || (depth == 0 && context.isRequired.test(name))) {
+            undeclaredCount++;
+            return member(name);
+        }
+        lacksFields = true;
+        isAny |= depth > 0;
+        return null;
+    }
+
+    private ObservedValues member(String name) {
+        if (members.isEmpty()) members = new LinkedHashMap<>();
+        return members.computeIfAbsent(name, _ -> new ObservedValues(context, depth + 1, name));
+    }
+
+    private ObservedValues elements() {
+        if (elements == null) elements = new ObservedValues(context, depth + 1, "");
+        return elements;
+    }
+
+    /// Leaves `other` unchanged.
+    void addAll(ObservedValues other) {
+        scalars.addAll(other.scalars);
+        isObject |= other.isObject;
+        isArray |= other.isArray;
+        isMap |= other.isMap;
+        isAny |= other.isAny;
+        isLate &= other.isLate;
+        isDeclared |= other.isDeclared;
+        lacksFields |= other.lacksFields;
+        if (isAny && depth > 0) return;
+        if (other.elements != null) elements().addAll(other.elements);
+        for (var entry : other.sortedMembers()) {
+            ObservedValues member = entry.getValue().isDeclared ? member(entry.getKey()) : admit(entry.getKey());
+            if (member != null) member.addAll(entry.getValue());
+        }
+    }
+
+    private List<Map.Entry<String, ObservedValues>> sortedMembers() {
+        return members.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getValue().isLate ? " " + entry.getKey() : ""))
+                .toList();
+    }
+
+    boolean isObject() {
+        return isObject;
+    }
+
+    /// Whether objects at the top have fields that are not among the [#fields].
+    boolean lacksFields() {
+        return lacksFields;
+    }
+
+    List<Member> fields() {
+        return sortedMembers().stream()
+                .map(entry -> new Member(entry.getKey(), entry.getValue().type()))
+                .toList();
+    }
+
+    boolean isDeclared(String field) {
+        ObservedValues member = members.get(field);
+        return member != null && member.isDeclared;
     }
 
     DataType type() {
-        long all = count();
-        if (all == 0) return Scalar.UNKNOWN;
-        if (depth == 0 && objects > 0) return struct();
-        long dominant = Math.ceilDiv(all * DOMINANT_PERCENT, 100);
-        if (booleans >= dominant) return Scalar.BOOLEAN;
-        if (numbers >= dominant) return numberType;
-        if (arrays >= dominant) return elements == null ? Scalar.ANY : new ListOf(elements.type());
-        if (objects >= dominant) return hasTooManyFields || depth >= DataType.MAX_DEPTH ? Scalar.ANY : struct();
-        if (strings < dominant) return arrays + objects > 0 ? Scalar.ANY : Scalar.STRING;
-        if (dates * 100 < strings * DATE_PERCENT) return Scalar.STRING;
-        return switch (dateForm) {
-            case DATE -> Scalar.DATE;
-            case LOCAL_TIMESTAMP -> Scalar.LOCAL_TIMESTAMP;
-            case TIMESTAMP, NONE -> Scalar.TIMESTAMP;
-        };
+        int kinds = (isObject ? 1 : 0) + (isArray ? 1 : 0) + (isMap ? 1 : 0) + (scalars.isEmpty() ? 0 : 1);
+        if (isAny || kinds > 1) return Scalar.ANY;
+        if (elements != null) return isMap ? new MapOf(elements.type()) : new ListOf(elements.type());
+        if (!isObject) return scalars.type();
+        // A struct would have to rename fields, and DuckDB needs memory for each one.
+        if (!SqlTypes.areUsable(members.keySet())) return Scalar.ANY;
+        Struct struct = new Struct(fields());
+        return depth == 1 && fieldCount(struct) > DataType.MAX_FIELDS ? Scalar.ANY : struct;
     }
 
-    private Struct struct() {
-        return new Struct(members.entrySet().stream()
-                .map(member -> new Member(member.getKey(), member.getValue().type()))
-                .toList());
+    private static int fieldCount(DataType type) {
+        return switch (type) {
+            case ListOf list -> fieldCount(list.element());
+            case MapOf map -> fieldCount(map.value());
+            case Struct struct ->
+                struct.members().stream()
+                        .mapToInt(member -> 1 + fieldCount(member.type()))
+                        .sum();
+            default -> 0;
+        };
     }
 }

@@ -6,32 +6,15 @@ import io.chronik.schemas.DataType.Scalar;
 import io.chronik.sql.table.json.BinaryText;
 import io.chronik.sql.table.json.IsoTime;
 import io.chronik.sql.table.json.JsonNumbers;
-import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.JsonStrings;
 import io.chronik.sql.table.json.TextBuffer;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.LocalTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Set;
 
-/// Converts valid JSON values other than `null` to scalar types. Not thread-safe.
+/// Converts valid JSON values other than `null` to scalar types, exactly or not at all. Not thread-safe.
 public final class ScalarConverter {
-    /// Longer numbers take more than linear time to convert.
-    private static final int MAX_DECIMAL_BYTES = 1_000;
-
-    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
-
-    public enum Fit {
-        FITS,
-        /// It would fit if the type were wider, as 1.5 for an integer.
-        TOO_WIDE,
-        MISMATCH
-    }
-
     private final IsoTime time = new IsoTime();
     private long longValue;
     private double doubleValue;
@@ -51,12 +34,21 @@ public final class ScalarConverter {
         return text;
     }
 
-    public Fit convert(DataType type, byte[] in, int start, int end) {
+    /// Returns false if the value needs a wider type.
+    public boolean convert(DataType type, byte[] in, int start, int end) {
         boolean isString = in[start] == '"';
-        if (type instanceof Decimal decimal) return toDecimal(decimal, in, start, end);
-        return switch ((Scalar) type) {
-            case UNKNOWN, STRING ->
-                text(isString ? JsonStrings.unquote(in, start, end) : Arrays.copyOfRange(in, start, end));
+        int from = isString ? start + 1 : start;
+        int to = isString ? end - 1 : end;
+        if (type instanceof Decimal decimal)
+            return JsonNumbers.isNumber(in, start, end) && toDecimal(decimal, in, from, to);
+        Scalar scalar = (Scalar) type;
+        return switch (scalar) {
+            case UNKNOWN, NUMBER -> false;
+            case STRING -> isString && text(JsonStrings.unquote(in, start, end));
+            case MIXED ->
+                in[start] != '{'
+                        && in[start] != '['
+                        && text(isString ? JsonStrings.unquote(in, start, end) : Arrays.copyOfRange(in, start, end));
             case ANY -> {
                 TextBuffer json = new TextBuffer(end - start);
                 JsonStrings.copyValue(in, start, end, json);
@@ -64,90 +56,82 @@ public final class ScalarConverter {
             }
             case BOOLEAN -> {
                 longValue = in[start] == 't' ? 1 : 0;
-                yield in[start] == 't' || in[start] == 'f' ? Fit.FITS : Fit.MISMATCH;
+                yield in[start] == 't' || in[start] == 'f';
             }
-            case LONG -> toLong(in, start, end);
-            case DOUBLE, NUMBER -> toDouble(in, start, end);
-            case DATE -> toTime(IsoTime.Form.DATE, in, start, end);
-            case LOCAL_TIMESTAMP -> toTime(IsoTime.Form.LOCAL_TIMESTAMP, in, start, end);
-            case TIMESTAMP -> toTime(IsoTime.Form.TIMESTAMP, in, start, end);
-            case TIME, LATIN1_BYTES, BASE64_BYTES ->
+            case LONG -> JsonNumbers.isNumber(in, start, end) && toLong(in, from, to);
+            case DOUBLE -> JsonNumbers.isNumber(in, start, end) && toDouble(in, from, to);
+            case DATE -> isString && toDate(in, from, to);
+            case LOCAL_TIMESTAMP -> isString && isTime(IsoTime.Form.LOCAL_TIMESTAMP, in, from, to) && !time.hasNanos();
+            case TIMESTAMP -> isString && isTime(IsoTime.Form.TIMESTAMP, in, from, to) && !time.hasNanos();
+            case NANO_LOCAL_TIMESTAMP -> isString && toNanos(IsoTime.Form.LOCAL_TIMESTAMP, in, from, to);
+            case NANO_TIMESTAMP -> isString && toNanos(IsoTime.Form.TIMESTAMP, in, from, to);
+            case TIME, NANO_TIME ->
                 isString
-                        ? decode(type, new String(JsonStrings.unquote(in, start, end), StandardCharsets.UTF_8))
-                        : Fit.MISMATCH;
+                        && time.readTimeOfDay(in, from, to)
+                        && (scalar == Scalar.NANO_TIME || !time.hasNanos())
+                        && text(Arrays.copyOfRange(in, from, to));
+            case LATIN1_BYTES, BASE64_BYTES ->
+                isString && toBytes(scalar, new String(JsonStrings.unquote(in, start, end), StandardCharsets.UTF_8));
         };
     }
 
-    /// Protobuf's JSON and many producers write numbers as strings.
-    private static boolean isNumber(byte[] in, int start, int end) {
-        if (in[start] == '"') return JsonScanner.number(in, start + 1, end - 1) == end - 1;
-        return in[start] <= '9';
+    private boolean toLong(byte[] in, int start, int end) {
+        if (!JsonNumbers.isLong(in, start, end)) return false;
+        longValue = JsonNumbers.toLong(in, start, end);
+        return true;
     }
 
-    private Fit toLong(byte[] in, int start, int end) {
-        if (!isNumber(in, start, end)) return Fit.MISMATCH;
-        int quote = in[start] == '"' ? 1 : 0;
-        if (!JsonNumbers.isLong(in, start + quote, end - quote)) return quote == 0 ? Fit.TOO_WIDE : Fit.MISMATCH;
-        longValue = JsonNumbers.toLong(in, start + quote, end - quote);
-        return Fit.FITS;
+    private boolean toDouble(byte[] in, int start, int end) {
+        doubleValue = JsonNumbers.toDouble(in, start, end);
+        return JsonNumbers.isDouble(in, start, end);
     }
 
-    private Fit toDouble(byte[] in, int start, int end) {
-        int quote = in[start] == '"' ? 1 : 0;
-        if (isNumber(in, start, end)) {
-            doubleValue = JsonNumbers.toDouble(in, start + quote, end - quote);
-            return Double.isFinite(doubleValue) ? Fit.FITS : Fit.MISMATCH;
-        }
-        String word = ascii(in, start + quote, end - quote);
-        if (!NOT_FINITE.contains(word)) return Fit.MISMATCH;
-        doubleValue = Double.parseDouble(word);
-        return Fit.FITS;
+    private boolean toDecimal(Decimal type, byte[] in, int start, int end) {
+        BigDecimal number = JsonNumbers.toDecimal(in, start, end);
+        return number != null
+                && number.scale() <= type.scale()
+                && JsonNumbers.integerDigits(number) <= type.precision() - type.scale()
+                && text(number.toPlainString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private Fit toDecimal(Decimal type, byte[] in, int start, int end) {
-        if (!isNumber(in, start, end)) return Fit.MISMATCH;
-        int quote = in[start] == '"' ? 1 : 0;
-        Fit otherwise = quote == 0 ? Fit.TOO_WIDE : Fit.MISMATCH;
-        if (end - start > MAX_DECIMAL_BYTES) return otherwise;
+    private boolean isTime(IsoTime.Form widest, byte[] in, int start, int end) {
+        boolean fits = time.read(in, start, end).compareTo(widest) <= 0;
+        longValue = time.micros();
+        return fits;
+    }
+
+    private boolean toDate(byte[] in, int start, int end) {
+        boolean fits = isTime(IsoTime.Form.DATE, in, start, end);
+        longValue = time.isInfinite()
+                ? Long.signum(longValue) * (long) Integer.MAX_VALUE
+                : longValue / IsoTime.MICROS_PER_DAY;
+        return fits;
+    }
+
+    /// In UTC, because DuckDB would read a time without an offset in the query's zone.
+    private boolean toNanos(IsoTime.Form widest, byte[] in, int start, int end) {
+        return isTime(widest, in, start, end)
+                && time.isInNanoRange()
+                && text(
+                        time.isInfinite()
+                                ? Arrays.copyOfRange(in, start, end)
+                                : time.instant().toString().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private boolean toBytes(Scalar type, String string) {
+        if (string.chars().anyMatch(c -> c > 0xFF)) return false;
         try {
-            BigDecimal number = new BigDecimal(ascii(in, start + quote, end - quote)).stripTrailingZeros();
-            long integerDigits = number.signum() == 0 ? 0 : (long) number.precision() - number.scale();
-            if (number.scale() > type.scale() || integerDigits > type.precision() - type.scale()) return otherwise;
-            return text(number.toPlainString().getBytes(StandardCharsets.US_ASCII));
-        } catch (NumberFormatException | ArithmeticException exponentOutOfRange) {
-            return otherwise;
-        }
-    }
-
-    private Fit toTime(IsoTime.Form widest, byte[] in, int start, int end) {
-        IsoTime.Form form = in[start] == '"' ? time.read(in, start + 1, end - 1) : IsoTime.Form.NONE;
-        if (form == IsoTime.Form.NONE) return Fit.MISMATCH;
-        longValue = widest == IsoTime.Form.DATE ? time.micros() / IsoTime.MICROS_PER_DAY : time.micros();
-        return form.compareTo(widest) <= 0 ? Fit.FITS : Fit.TOO_WIDE;
-    }
-
-    private Fit decode(DataType type, String string) {
-        try {
-            if (type == Scalar.TIME)
-                return text(DateTimeFormatter.ISO_LOCAL_TIME
-                        .format(LocalTime.parse(string))
-                        .getBytes(StandardCharsets.US_ASCII));
-            if (string.chars().anyMatch(c -> c > 0xFF)) return Fit.MISMATCH;
             byte[] bytes = type == Scalar.BASE64_BYTES
                     ? Base64.getDecoder().decode(string)
                     : string.getBytes(StandardCharsets.ISO_8859_1);
             return text(BinaryText.escaped(bytes, 0, bytes.length));
-        } catch (DateTimeException | IllegalArgumentException malformed) {
-            return Fit.MISMATCH;
+        } catch (IllegalArgumentException malformed) {
+            return false;
         }
     }
 
-    private Fit text(byte[] result) {
+    private boolean text(byte[] result) {
         text = result;
-        return Fit.FITS;
-    }
-
-    private static String ascii(byte[] in, int start, int end) {
-        return new String(in, start, end - start, StandardCharsets.ISO_8859_1);
+        return true;
     }
 }

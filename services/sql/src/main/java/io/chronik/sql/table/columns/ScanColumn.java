@@ -43,6 +43,20 @@ public record ScanColumn(String name, Origin origin, Member member) {
         return new ScanColumn(name, origin, new Member(name, type));
     }
 
+    /// The names in the records, each once.
+    public static List<String> fieldNames(List<ScanColumn> columns) {
+        return columns.stream()
+                .filter(column -> column.origin == Origin.FIELD)
+                .map(column -> column.member.name())
+                .distinct()
+                .toList();
+    }
+
+    /// Whether the records decide its type.
+    public boolean isTyped() {
+        return origin == Origin.FIELD || origin == Origin.WHOLE_VALUE;
+    }
+
     public DataType type() {
         return member.type();
     }

@@ -12,10 +12,10 @@ import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.json.JsonStrings;
 import io.chronik.sql.table.json.TextBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,8 +45,18 @@ public final class SqlTypes {
         return switch (scalar) {
             case BOOLEAN -> Transport.BOOLEAN;
             case LONG, DATE, LOCAL_TIMESTAMP, TIMESTAMP -> Transport.BIGINT;
-            case DOUBLE, NUMBER -> Transport.DOUBLE;
-            case UNKNOWN, ANY, STRING, LATIN1_BYTES, BASE64_BYTES, TIME -> Transport.VARCHAR;
+            case DOUBLE -> Transport.DOUBLE;
+            case UNKNOWN,
+                    ANY,
+                    NUMBER,
+                    STRING,
+                    MIXED,
+                    LATIN1_BYTES,
+                    BASE64_BYTES,
+                    TIME,
+                    NANO_TIME,
+                    NANO_LOCAL_TIMESTAMP,
+                    NANO_TIMESTAMP -> Transport.VARCHAR;
         };
     }
 
@@ -57,8 +67,8 @@ public final class SqlTypes {
     static String conversion(DataType type, String raw) {
         String name = name(type);
         if (type == Scalar.DATE) return "make_date(" + raw + "::INTEGER)";
-        if (type == Scalar.LOCAL_TIMESTAMP) return "make_timestamp(" + raw + ")";
-        if (type == Scalar.TIMESTAMP) return "make_timestamptz(" + raw + ")";
+        if (type == Scalar.LOCAL_TIMESTAMP) return timestamp("make_timestamp", raw, name);
+        if (type == Scalar.TIMESTAMP) return timestamp("make_timestamptz", raw, name);
         if (type instanceof Scalar || type instanceof Decimal || isOpaque(type)) return raw + "::" + name;
         TextBuffer structure = new TextBuffer(name.length());
         JsonStrings.quote(name(type, true).getBytes(StandardCharsets.UTF_8), structure);
@@ -66,8 +76,40 @@ public final class SqlTypes {
         return "from_json(" + raw + ", '" + literal + "')::" + name;
     }
 
+    private static String timestamp(String function, String raw, String type) {
+        return "CASE " + raw + " WHEN " + Long.MAX_VALUE + " THEN 'infinity'::" + type + " WHEN " + -Long.MAX_VALUE
+                + " THEN '-infinity'::" + type + " ELSE " + function + "(" + raw + ") END";
+    }
+
+    /// Whether a struct can have fields of exactly these names.
+    static boolean areUsable(Collection<String> names) {
+        Set<String> taken = new HashSet<>();
+        return names.stream()
+                .allMatch(name -> printable(name).equals(name) && taken.add(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /// Whether the type is, or has within it, one of `scalars`.
+    public static boolean contains(DataType type, Scalar... scalars) {
+        return switch (type) {
+            case ListOf list -> contains(list.element(), scalars);
+            case MapOf map -> contains(map.value(), scalars);
+            case Struct struct -> struct.members().stream().anyMatch(member -> contains(member.type(), scalars));
+            case Scalar scalar -> List.of(scalars).contains(scalar);
+            case Decimal _, Union _ -> false;
+        };
+    }
+
+    /// Adds the lower-case names of a column or its fields that have nanoseconds, each with its type in microseconds.
+    public static void addNanosecondNames(String name, DataType type, Map<String, String> types) {
+        if (type instanceof Struct struct)
+            struct.members().forEach(member -> addNanosecondNames(member.name(), member.type(), types));
+        else if (type == Scalar.NANO_TIMESTAMP) types.put(SqlNames.fold(name), "TIMESTAMPTZ");
+        else if (type == Scalar.NANO_LOCAL_TIMESTAMP) types.put(SqlNames.fold(name), "TIMESTAMP");
+        else if (type == Scalar.NANO_TIME) types.put(SqlNames.fold(name), "TIME");
+    }
+
     /// Whether values stay JSON. DuckDB has no struct without fields.
-    static boolean isOpaque(DataType type) {
+    private static boolean isOpaque(DataType type) {
         return type == Scalar.ANY
                 || type instanceof Union
                 || (type instanceof Struct struct && struct.members().isEmpty());
@@ -105,11 +147,13 @@ public final class SqlTypes {
         return switch (type) {
             case Scalar scalar ->
                 switch (scalar) {
-                    case UNKNOWN, STRING -> "VARCHAR";
-                    case ANY -> "JSON";
+                    case UNKNOWN, NUMBER, STRING, MIXED -> "VARCHAR";
+                    case ANY -> isForParsing ? "VARCHAR" : "JSON";
+                    case NANO_TIME -> isForParsing ? "VARCHAR" : "TIME_NS";
+                    case NANO_LOCAL_TIMESTAMP -> isForParsing ? "VARCHAR" : "TIMESTAMP_NS";
+                    case NANO_TIMESTAMP -> isForParsing ? "VARCHAR" : "TIMESTAMPTZ_NS";
                     case BOOLEAN, DOUBLE, DATE, TIME -> scalar.name();
                     case LONG -> "BIGINT";
-                    case NUMBER -> "DOUBLE";
                     case LATIN1_BYTES, BASE64_BYTES -> isForParsing ? "VARCHAR" : "BLOB";
                     case LOCAL_TIMESTAMP -> "TIMESTAMP";
                     case TIMESTAMP -> "TIMESTAMP WITH TIME ZONE";
@@ -120,10 +164,9 @@ public final class SqlTypes {
             case MapOf map -> "MAP(VARCHAR, " + name(map.value(), isForParsing) + ")";
             case Struct(List<Member> members)
             when !members.isEmpty() -> {
-                Iterator<String> names = names(members, List.of()).iterator();
                 StringJoiner fields = new StringJoiner(", ", "STRUCT(", ")");
                 members.forEach(
-                        member -> fields.add(SqlNames.quoted(names.next()) + " " + name(member.type(), isForParsing)));
+                        member -> fields.add(SqlNames.quoted(member.name()) + " " + name(member.type(), isForParsing)));
                 yield fields.toString();
             }
             case Struct _, Union _ -> "JSON";

@@ -1,84 +1,117 @@
 package io.chronik.sql.table.columns;
 
 import io.chronik.schemas.DataType;
-import io.chronik.schemas.DataType.ListOf;
-import io.chronik.schemas.DataType.MapOf;
 import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
-import io.chronik.schemas.DataType.Struct;
+import io.chronik.sql.table.json.JsonScanner;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/// What is known about the values of a topic, from its records and their schemas. Thread-safe.
+/// What is known about some values of a topic, and the columns that hold them all. Not thread-safe.
 public final class TopicShape {
-    private final ObservedValues observed = new ObservedValues(new ObservedValues.Budget(), 0);
-    private DataType declared = Scalar.UNKNOWN;
+    public static final int MAX_COLUMNS = 1_000;
 
-    /// Adds a valid JSON value.
-    ///
-    /// @param requiredField becomes a column even if there are too many; empty for none
-    public synchronized void observe(byte[] in, int start, int end, String requiredField) {
-        observed.add(in, start, end, 1, requiredField);
-    }
-
-    /// Makes number and date types wide enough for a valid JSON value, and types fields that were always null.
-    public synchronized void widen(byte[] in, int start, int end) {
-        observed.add(in, start, end, 0, "");
-    }
-
-    /// Adds the type of a schema.
-    public synchronized void declare(DataType type) {
-        DataType simple = TypeMerge.simplify(type);
-        // One record with a primitive schema must not take the columns of all others away.
-        if (declared instanceof Struct && !(simple instanceof Struct)) return;
-        boolean isFirstStruct = simple instanceof Struct && !(declared instanceof Struct);
-        declared = isFirstStruct ? simple : TypeMerge.both(declared, simple);
-    }
-
-    /// The fixed columns, then the typed ones.
-    public synchronized List<ScanColumn> columns() {
-        List<ScanColumn> columns = new ArrayList<>(ScanColumn.FIXED);
-        DataType type = type();
-        if (type instanceof Struct(List<Member> members)) {
-            List<String> names = SqlTypes.names(members, ScanColumn.RESERVED_NAMES);
-            for (Member member : members.subList(0, Math.min(members.size(), 2 * ObservedValues.MAX_COLUMNS)))
-                columns.add(new ScanColumn(
-                        names.get(columns.size() - ScanColumn.FIXED.size()), ScanColumn.Origin.FIELD, member));
-        } else if (type != Scalar.UNKNOWN) {
-            columns.add(ScanColumn.of("value", ScanColumn.Origin.WHOLE_VALUE, type));
+    /// @param all the fixed columns, then the typed ones
+    /// @param lacksFields whether some fields are not columns
+    public record Columns(List<ScanColumn> all, boolean lacksFields) {
+        public boolean has(ScanColumn.Origin origin) {
+            return all.stream().anyMatch(column -> column.origin() == origin);
         }
-        return columns;
     }
 
-    /// How many columns and fields of structs have this name, in any case, and a known type.
-    public synchronized int typedPlaces(String name) {
-        return typedPlaces(type(), name);
+    private final ObservedValues.Context context = new ObservedValues.Context();
+
+    /// A value is understood by its own schema, which may say that a string is bytes, or that an object is a map.
+    private final Map<ValueSchema, ObservedValues> bySchema = new HashMap<>();
+
+    private final Map<ValueSchema, ObservedValues> byIdentity = new IdentityHashMap<>();
+
+    /// @param isRequired whether a field becomes a column even if there are too many
+    public TopicShape(Predicate<String> isRequired) {
+        context.isRequired = isRequired;
     }
 
-    private static int typedPlaces(DataType type, String name) {
-        return switch (type) {
-            case ListOf list -> typedPlaces(list.element(), name);
-            case MapOf map -> typedPlaces(map.value(), name);
-            case Struct struct ->
-                struct.members().stream()
-                        .mapToInt(member -> typedPlaces(member.type(), name)
-                                + (member.name().equalsIgnoreCase(name) && member.type() != Scalar.UNKNOWN ? 1 : 0))
-                        .sum();
-            default -> 0;
-        };
+    /// Adds a valid JSON value of the sample, whose order the columns have.
+    public void addInOrder(ValueSchema schema, byte[] in, int start, int end) {
+        // Records with too many fields leave room for the fields of ordinary records.
+        int[] count = {0};
+        if (in[start] == '{' && end - start > 4 * MAX_COLUMNS)
+            JsonScanner.forEachMember(in, start, end, (_, _, _) -> count[0]++);
+        context.isLate = count[0] > MAX_COLUMNS;
+        of(schema).add(in, start, end);
     }
 
-    /// Tells the user if some fields are not columns.
-    public synchronized Optional<String> note() {
-        if (!observed.hasTooManyFields()) return Optional.empty();
-        return Optional.of("Some fields are not columns, because there are more than " + ObservedValues.MAX_COLUMNS
-                + " or their names are too long. Name such a field in the query, or read it from _value.");
+    /// Adds a valid JSON value. Its new fields follow those of the sample, sorted by name.
+    public void add(ValueSchema schema, byte[] in, int start, int end) {
+        context.isLate = true;
+        of(schema).add(in, start, end);
     }
 
-    private DataType type() {
-        DataType inferred = observed.type();
-        boolean isOverruled = inferred instanceof Struct && declared instanceof Scalar;
-        return isOverruled ? inferred : TypeMerge.withSchema(inferred, declared);
+    public void declare(ValueSchema schema) {
+        var _ = of(schema);
+    }
+
+    /// Leaves `other` unchanged.
+    public void addAll(TopicShape other) {
+        other.bySchema.forEach((schema, values) -> of(schema).addAll(values));
+    }
+
+    private ObservedValues of(ValueSchema schema) {
+        ObservedValues known = byIdentity.get(schema);
+        if (known != null) return known;
+        // Envelopes can have another schema each. Their values still find their types.
+        boolean hasRoom = bySchema.size() < MAX_COLUMNS || schema.id().isPresent() || bySchema.containsKey(schema);
+        ValueSchema key = hasRoom ? schema : ValueSchema.NONE;
+        ObservedValues values = bySchema.computeIfAbsent(key, _ -> {
+            ObservedValues added = new ObservedValues(context, 0, "");
+            added.declare(key.type());
+            return added;
+        });
+        if (byIdentity.size() > MAX_COLUMNS) byIdentity.clear();
+        byIdentity.put(schema, values);
+        return values;
+    }
+
+    public Set<ValueSchema> schemas() {
+        return Collections.unmodifiableSet(bySchema.keySet());
+    }
+
+    /// A measure of its memory.
+    public int places() {
+        return context.places;
+    }
+
+    /// Whether fields at the top were left out that another query may require.
+    public boolean hasDroppedFields() {
+        return bySchema.values().stream().anyMatch(ObservedValues::lacksFields);
+    }
+
+    public Columns columns() {
+        ObservedValues.Context joined = new ObservedValues.Context();
+        joined.isRequired = context.isRequired;
+        ObservedValues all = new ObservedValues(joined, 0, "");
+        bySchema.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(ValueSchema.ORDER))
+                .forEach(entry -> all.addAll(entry.getValue()));
+        List<ScanColumn> columns = new ArrayList<>(ScanColumn.FIXED);
+        if (!all.isObject()) {
+            DataType type = all.type();
+            if (type != Scalar.UNKNOWN) columns.add(ScanColumn.of("value", ScanColumn.Origin.WHOLE_VALUE, type));
+            return new Columns(columns, false);
+        }
+        List<Member> fields = all.fields();
+        List<String> names = SqlTypes.names(fields, ScanColumn.RESERVED_NAMES);
+        for (int i = 0; i < fields.size(); i++) {
+            String name = fields.get(i).name();
+            if (i < (all.isDeclared(name) ? 2 * MAX_COLUMNS : MAX_COLUMNS) || context.isRequired.test(name))
+                columns.add(new ScanColumn(names.get(i), ScanColumn.Origin.FIELD, fields.get(i)));
+        }
+        return new Columns(columns, all.lacksFields() || columns.size() - ScanColumn.FIXED.size() < fields.size());
     }
 }

@@ -1,16 +1,20 @@
 package io.chronik.sql.table.json;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.Year;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 
 /// Reads `2026-01-31`, optionally followed by `T` or a space, `13:45:00`, up to nine fractional digits, and `Z` or an
-/// offset. Not thread-safe.
+/// offset. `infinity` and `-infinity` are dates. Not thread-safe.
 public final class IsoTime {
     public static final long MICROS_PER_DAY = 86_400_000_000L;
 
     private static final int DATE_BYTES = 10;
-    private static final int DATE_TIME_BYTES = 19;
+    private static final int CLOCK_BYTES = 8;
 
     /// Each form can hold the values of those before it.
     public enum Form {
@@ -21,7 +25,37 @@ public final class IsoTime {
         NONE
     }
 
+    private static final byte[] INFINITY = "infinity".getBytes(StandardCharsets.US_ASCII);
+    private static final long MAX_NANO_MICROS = Long.MAX_VALUE / 1_000 - MICROS_PER_DAY;
+
     private long micros;
+    private int nanos;
+
+    /// Whether the text that was last read has digits beyond microseconds.
+    public boolean hasNanos() {
+        return nanos != 0;
+    }
+
+    /// Whether 64 bits of nanoseconds can hold it.
+    public boolean isInNanoRange() {
+        return isInfinite() || Math.abs(micros) < MAX_NANO_MICROS;
+    }
+
+    /// Its [#micros] are then the highest long, or its negation.
+    public boolean isInfinite() {
+        return Math.abs(micros) == Long.MAX_VALUE;
+    }
+
+    public Instant instant() {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).plusNanos(nanos);
+    }
+
+    /// Reads a time of day from `00:00:00` to `24:00:00`, and returns whether the text is one.
+    public boolean readTimeOfDay(byte[] in, int start, int end) {
+        micros = 0;
+        nanos = 0;
+        return readClock(in, start, end, 24) == end && micros * 1_000 + nanos <= MICROS_PER_DAY * 1_000;
+    }
 
     /// Since the epoch, for the text that was last read. Without an offset, the text is taken as UTC.
     public long micros() {
@@ -29,7 +63,9 @@ public final class IsoTime {
     }
 
     public Form read(byte[] in, int start, int end) {
-        if (end - start < DATE_BYTES || in[start + 4] != '-' || in[start + 7] != '-') return Form.NONE;
+        nanos = 0;
+        if (end - start < DATE_BYTES) return readInfinity(in, start, end);
+        if (in[start + 4] != '-' || in[start + 7] != '-') return Form.NONE;
         int century = pair(in, start, 99);
         int yearOfCentury = pair(in, start + 2, 99);
         int month = pair(in, start + 5, 12);
@@ -41,21 +77,37 @@ public final class IsoTime {
         return end - start == DATE_BYTES ? Form.DATE : readTime(in, start, end);
     }
 
+    private Form readInfinity(byte[] in, int start, int end) {
+        boolean isNegative = start < end && in[start] == '-';
+        micros = isNegative ? -Long.MAX_VALUE : Long.MAX_VALUE;
+        return Arrays.equals(in, isNegative ? start + 1 : start, end, INFINITY, 0, INFINITY.length)
+                ? Form.DATE
+                : Form.NONE;
+    }
+
     private Form readTime(byte[] in, int start, int end) {
-        if (end - start < DATE_TIME_BYTES || in[start + 13] != ':' || in[start + 16] != ':') return Form.NONE;
         if (in[start + DATE_BYTES] != 'T' && in[start + DATE_BYTES] != ' ') return Form.NONE;
-        int hour = pair(in, start + 11, 23);
-        int minute = pair(in, start + 14, 59);
-        int second = pair(in, start + 17, 59);
-        if (hour < 0 || minute < 0 || second < 0) return Form.NONE;
-        micros += ((hour * 60L + minute) * 60 + second) * 1_000_000;
-        int at = start + DATE_TIME_BYTES;
-        if (at < end && in[at] == '.') {
-            int first = ++at;
-            for (long unit = 100_000; at < end && isDigit(in[at]); unit /= 10) micros += unit * (in[at++] - '0');
-            if (at == first || at - first > 9) return Form.NONE;
-        }
+        int at = readClock(in, start + DATE_BYTES + 1, end, 23);
+        if (at < 0) return Form.NONE;
         return at == end ? Form.LOCAL_TIMESTAMP : readOffset(in, at, end);
+    }
+
+    /// Adds the time of day, and returns the position after it, or -1.
+    private int readClock(byte[] in, int start, int end, int lastHour) {
+        if (end - start < CLOCK_BYTES || in[start + 2] != ':' || in[start + 5] != ':') return -1;
+        int hour = pair(in, start, lastHour);
+        int minute = pair(in, start + 3, 59);
+        int second = pair(in, start + 6, 59);
+        if (hour < 0 || minute < 0 || second < 0) return -1;
+        micros += ((hour * 60L + minute) * 60 + second) * 1_000_000;
+        int at = start + CLOCK_BYTES;
+        if (at == end || in[at] != '.') return at;
+        int first = ++at;
+        int fraction = 0;
+        for (int unit = 100_000_000; at < end && isDigit(in[at]); unit /= 10) fraction += unit * (in[at++] - '0');
+        micros += fraction / 1_000;
+        nanos = fraction % 1_000;
+        return at == first || at - first > 9 ? -1 : at;
     }
 
     private Form readOffset(byte[] in, int at, int end) {

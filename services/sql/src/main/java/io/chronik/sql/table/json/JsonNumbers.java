@@ -1,17 +1,79 @@
 package io.chronik.sql.table.json;
 
 import com.fasterxml.jackson.core.io.NumberInput;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /// Reads valid JSON numbers.
 public final class JsonNumbers {
     private static final int SAFE_LONG_DIGITS = 18;
     private static final int EXACT_DOUBLE_DIGITS = 15;
+    private static final int MAX_DOUBLE_DIGITS = 17;
+    private static final long MAX_DOUBLE_INTEGER = 1L << 53;
+
+    /// Longer numbers take more than linear time to convert.
+    private static final int MAX_DECIMAL_BYTES = 1_000;
+
     private static final double[] POWERS_OF_TEN = {
         1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
     };
 
     private JsonNumbers() {}
+
+    /// Whether the value is a number, with or without quotes.
+    public static boolean isNumber(byte[] in, int start, int end) {
+        if (in[start] == '"') return JsonScanner.anyNumber(in, start + 1, end - 1) == end - 1;
+        return in[start] <= 'N';
+    }
+
+    public static boolean isFinite(byte[] in, int end) {
+        return in[end - 1] <= '9';
+    }
+
+    /// Whether a double keeps every digit of the number. One with 17 digits may come back in a shorter notation.
+    public static boolean isDouble(byte[] in, int start, int end) {
+        if (isShort(in, start, end) || !isFinite(in, end)) return true;
+        if (isInteger(in, start, end)) return isLong(in, start, end) && isDouble(toLong(in, start, end));
+        BigDecimal exact = toDecimal(in, start, end);
+        double nearest = parse(in, start, end);
+        if (exact == null || Double.isInfinite(nearest)) return false;
+        return exact.compareTo(BigDecimal.valueOf(nearest)) == 0
+                || (exact.precision() <= MAX_DOUBLE_DIGITS
+                        && exact.compareTo(new BigDecimal(nearest)
+                                        .round(new MathContext(exact.precision(), RoundingMode.HALF_EVEN)))
+                                == 0);
+    }
+
+    public static boolean isDouble(long integer) {
+        return integer >= -MAX_DOUBLE_INTEGER && integer <= MAX_DOUBLE_INTEGER;
+    }
+
+    /// Whether the number has few digits and no exponent.
+    public static boolean isShort(byte[] in, int start, int end) {
+        if (end - start > EXACT_DOUBLE_DIGITS) return false;
+        for (int at = start; at < end; at++) {
+            if (in[at] > '9') return false;
+        }
+        return true;
+    }
+
+    /// Without trailing zeros. Null if the number is not finite, or far too long for any type.
+    public static @Nullable BigDecimal toDecimal(byte[] in, int start, int end) {
+        if (end - start > MAX_DECIMAL_BYTES) return null;
+        try {
+            return new BigDecimal(new String(in, start, end - start, StandardCharsets.ISO_8859_1)).stripTrailingZeros();
+        } catch (NumberFormatException | ArithmeticException outOfRange) {
+            return null;
+        }
+    }
+
+    /// The digits before the point, without leading zeros.
+    public static long integerDigits(BigDecimal number) {
+        return number.signum() == 0 ? 0 : Math.max(0, (long) number.precision() - number.scale());
+    }
 
     /// Whether the number has neither a fraction nor an exponent.
     public static boolean isInteger(byte[] in, int start, int end) {
@@ -21,7 +83,7 @@ public final class JsonNumbers {
         return true;
     }
 
-    public static int digitCount(byte[] in, int start, int end) {
+    private static int digitCount(byte[] in, int start, int end) {
         return end - start - (in[start] == '-' ? 1 : 0);
     }
 

@@ -7,8 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/// Checks JSON (RFC 8259, in UTF-8) and finds where its values end. The methods read `in` from `at` up to `end`, and
-/// return the position after what they have read, or [#INVALID].
+/// Checks JSON (RFC 8259, in UTF-8) and finds where its values end. It also accepts `NaN`, `Infinity` and `-Infinity`,
+/// which Python writes. The methods read `in` from `at` up to `end`, and return the position after what they have
+/// read, or [#INVALID].
 public final class JsonScanner {
     public static final int INVALID = -1;
     public static final int MAX_DEPTH = 500;
@@ -18,6 +19,9 @@ public final class JsonScanner {
     private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
     private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+    private static final byte[] NAN = {'N', 'a', 'N'};
+    private static final byte[] INFINITY = {'I', 'n', 'f', 'i', 'n', 'i', 't', 'y'};
 
     public interface ElementVisitor {
         void visit(int start, int end);
@@ -68,7 +72,8 @@ public final class JsonScanner {
         }
     }
 
-    private static int afterSeparator(byte[] in, int at, int end) {
+    /// Skips a comma or a colon, and the whitespace around it.
+    public static int afterSeparator(byte[] in, int at, int end) {
         return space(in, space(in, at, end) + 1, end);
     }
 
@@ -81,8 +86,17 @@ public final class JsonScanner {
             case 't' -> literal(in, at, end, TRUE);
             case 'f' -> literal(in, at, end, FALSE);
             case 'n' -> literal(in, at, end, NULL);
-            default -> number(in, at, end);
+            default -> anyNumber(in, at, end);
         };
+    }
+
+    /// Reads a number, which may be one that is not finite.
+    public static int anyNumber(byte[] in, int at, int end) {
+        int after = number(in, at, end);
+        if (after >= 0 || at >= end) return after;
+        if (in[at] == 'N') return literal(in, at, end, NAN);
+        int word = in[at] == '-' ? at + 1 : at;
+        return word < end && in[word] == 'I' ? literal(in, word, end, INFINITY) : INVALID;
     }
 
     private static int object(byte[] in, int at, int end, int depth, @Nullable MemberPositions found) {
@@ -171,7 +185,7 @@ public final class JsonScanner {
         return at + 6;
     }
 
-    public static int number(byte[] in, int at, int end) {
+    private static int number(byte[] in, int at, int end) {
         if (at < end && in[at] == '-') at++;
         at = at < end && in[at] == '0' ? at + 1 : digits(in, at, end);
         if (at < 0 || at >= end) return at;

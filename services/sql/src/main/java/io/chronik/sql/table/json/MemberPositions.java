@@ -3,6 +3,8 @@ package io.chronik.sql.table.json;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Where the values of some members are in the object that was scanned last. If a name is repeated, its last value
@@ -10,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class MemberPositions {
     private static final int NAME_BYTES = 2 * Long.BYTES;
     private static final int REMEMBERED_NAMES = 64;
+    private static final int IGNORED = -1;
+    private static final int NEW = -2;
 
     /// The bytes from a name's opening quote to its colon, as two masked words.
     ///
-    /// @param index into `names`, or -1 if the member is not wanted
+    /// @param index into `names`, [#IGNORED] or [#NEW]
     private record Name(long low, long lowMask, long high, long highMask, int length, int index) {}
 
     private final byte[][] names;
@@ -24,15 +28,25 @@ public final class MemberPositions {
     private final int[] slots;
 
     private final @Nullable Name[] lastNames = new Name[REMEMBERED_NAMES];
+    private final Predicate<String> isNew;
     private int current;
+    private boolean hasNew;
 
     /// The names must be distinct.
     public MemberPositions(List<String> wanted) {
-        names = wanted.stream()
+        this(wanted, List.of(), _ -> false);
+    }
+
+    /// @param known other names, which need no look
+    /// @param isNew whether [#hasNew] reports a name that is in neither list
+    public MemberPositions(List<String> wanted, List<String> known, Predicate<String> isNew) {
+        this.isNew = isNew;
+        names = Stream.concat(wanted.stream(), known.stream())
+                .distinct()
                 .map(name -> name.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
-        starts = new int[names.length];
-        ends = new int[names.length];
+        starts = new int[wanted.size()];
+        ends = new int[wanted.size()];
         slots = new int[Integer.highestOneBit(names.length * 8 + 256)];
         for (int index = 0; index < names.length; index++) {
             int slot = hash(names[index], 0, names[index].length);
@@ -53,7 +67,12 @@ public final class MemberPositions {
         return ends[index];
     }
 
+    public boolean hasNew() {
+        return hasNew;
+    }
+
     void clear() {
+        hasNew = false;
         Arrays.fill(ends, 0);
     }
 
@@ -91,7 +110,10 @@ public final class MemberPositions {
 
     /// The value of the last name.
     void onValue(int start, int end) {
-        if (current < 0) return;
+        if (current < 0) {
+            hasNew |= current == NEW;
+            return;
+        }
         starts[current] = start;
         ends[current] = end;
     }
@@ -103,9 +125,10 @@ public final class MemberPositions {
     private int indexOf(byte[] in, int start, int end) {
         for (int slot = hash(in, start, end); slots[slot] != 0; slot = (slot + 1) & (slots.length - 1)) {
             byte[] name = names[slots[slot] - 1];
-            if (Arrays.equals(name, 0, name.length, in, start, end)) return slots[slot] - 1;
+            if (Arrays.equals(name, 0, name.length, in, start, end))
+                return slots[slot] > ends.length ? IGNORED : slots[slot] - 1;
         }
-        return -1;
+        return isNew.test(new String(in, start, end - start, StandardCharsets.UTF_8)) ? NEW : IGNORED;
     }
 
     private int hash(byte[] in, int start, int end) {

@@ -7,10 +7,9 @@ import io.chronik.sql.table.columns.NestedConverter;
 import io.chronik.sql.table.columns.ScalarConverter;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.SqlTypes;
-import io.chronik.sql.table.columns.TopicShape;
+import io.chronik.sql.table.json.JsonNumbers;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ProblemCounter.Problem;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,35 +17,30 @@ import java.util.Objects;
 import org.duckdb.DuckDBWritableVector;
 import org.jspecify.annotations.Nullable;
 
-/// Fills the vectors of one column, and counts the values that do not fit. Not thread-safe.
+/// Fills the vectors of one column, and counts the values that do not fit. Without a vector, it only checks them. Not
+/// thread-safe.
 final class ColumnWriter {
-    /// Widening takes a lock, and usually one value is enough.
-    private static final int MAX_WIDENINGS = 1_000;
 
     private final ScanColumn column;
     private final DataType type;
     private final SqlTypes.Transport transport;
     private final boolean isScalar;
     private final int memberIndex;
-    private final byte[] absent;
-    private final TopicShape shape;
     private final ScalarConverter scalars = new ScalarConverter();
     private final NestedConverter nested = new NestedConverter();
     private final List<Problem> mismatches = new ArrayList<>();
     private final String mismatchReason;
-    private int widenings;
+    private boolean hasLargeInteger;
     private @Nullable DuckDBWritableVector vector;
     private byte @Nullable [][] texts;
 
     /// @param memberIndex of a field in [RecordJson#members]
-    ColumnWriter(ScanColumn column, int memberIndex, TopicShape shape) {
+    ColumnWriter(ScanColumn column, int memberIndex) {
         this.column = column;
         this.memberIndex = memberIndex;
-        this.shape = shape;
         type = column.type();
         transport = SqlTypes.transport(type);
         isScalar = type instanceof DataType.Scalar || type instanceof DataType.Decimal;
-        absent = "null".getBytes(StandardCharsets.UTF_8);
         mismatchReason = isScalar ? column.sqlType() : "the nested type";
     }
 
@@ -60,7 +54,7 @@ final class ColumnWriter {
     }
 
     void setNull(int row) {
-        if (texts == null) vector().setNull(row);
+        if (texts == null && vector != null) vector.setNull(row);
     }
 
     void setLong(int row, long value) {
@@ -72,53 +66,49 @@ final class ColumnWriter {
     }
 
     void setText(int row, byte @Nullable [] text) {
-        if (text != null) Objects.requireNonNull(texts)[row] = text;
+        if (text != null && texts != null) texts[row] = text;
     }
 
-    void setMember(int row, RecordCursor record, RecordJson json) {
+    /// Returns false if the value does not fit.
+    boolean setMember(int row, RecordCursor record, RecordJson json) {
         MemberPositions members = json.members();
-        if (!members.has(memberIndex)) set(row, record, absent, 0, absent.length);
-        else if (set(row, record, json.array(), members.start(memberIndex), members.end(memberIndex))) widen(json);
+        if (members.has(memberIndex))
+            return set(row, record, json.array(), members.start(memberIndex), members.end(memberIndex));
+        setNull(row);
+        return true;
     }
 
-    void setWhole(int row, RecordCursor record, RecordJson json) {
-        if (set(row, record, json.array(), json.start(), json.end())) widen(json);
-    }
-
-    /// Returns whether the value needs a wider type.
-    private boolean set(int row, RecordCursor record, byte[] in, int start, int end) {
+    /// Returns false if the value does not fit.
+    boolean set(int row, RecordCursor record, byte[] in, int start, int end) {
         if (in[start] == 'n') {
             setNull(row);
-            return false;
+            return true;
         }
         if (!isScalar) {
             setText(row, nested.convert(type, in, start, end));
             if (nested.mismatches() > 0) addMismatches(record, nested.mismatches());
-            return nested.isTooWide();
+            return nested.mismatches() == 0;
         }
-        ScalarConverter.Fit fit = scalars.convert(type, in, start, end);
-        if (fit != ScalarConverter.Fit.FITS) {
+        if (!scalars.convert(type, in, start, end)) {
             setNull(row);
             addMismatches(record, 1);
-            return fit == ScalarConverter.Fit.TOO_WIDE;
+            return false;
         }
+        if (vector == null) return true;
         switch (transport) {
             case BOOLEAN -> setBoolean(row, scalars.longValue() != 0);
-            case BIGINT -> setLong(row, scalars.longValue());
+            case BIGINT -> {
+                hasLargeInteger |= !JsonNumbers.isDouble(scalars.longValue());
+                setLong(row, scalars.longValue());
+            }
             case DOUBLE -> vector().setDouble(row, scalars.doubleValue());
             case VARCHAR -> setText(row, scalars.text());
         }
-        return type == DataType.Scalar.UNKNOWN;
+        return true;
     }
 
     private void addMismatches(RecordCursor record, int count) {
         mismatches.add(new Problem(record.partition(), record.offset(), count, mismatchReason));
-    }
-
-    private void widen(RecordJson json) {
-        if (widenings == MAX_WIDENINGS) return;
-        widenings++;
-        shape.widen(json.array(), json.start(), json.end());
     }
 
     void finish(int rows, OffsetRange done, ScanCounters counters) {
@@ -126,6 +116,7 @@ final class ColumnWriter {
         texts = null;
         if (!mismatches.isEmpty()) counters.mismatches(column.name()).add(done, mismatches);
         mismatches.clear();
+        if (hasLargeInteger) counters.largeIntegerColumns.add(column.name());
     }
 
     private DuckDBWritableVector vector() {

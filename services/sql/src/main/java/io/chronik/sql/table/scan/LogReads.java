@@ -23,6 +23,7 @@ public final class LogReads {
     // Guarded by this object's monitor.
     private final Set<Thread> waiting = new HashSet<>();
     private boolean isCancelled;
+    private boolean isStopped;
 
     public LogReads(TopicSource source) {
         this.source = source;
@@ -51,7 +52,13 @@ public final class LogReads {
     /// The query cannot succeed any more, so the other threads stop waiting too.
     void fail(Failure cause) {
         failure.compareAndSet(null, cause);
-        cancel();
+        stop();
+    }
+
+    /// Allows reads again after a failure, unless the query was cancelled. Call it when no scan is running.
+    public synchronized void recover() {
+        failure.set(null);
+        isStopped = isCancelled;
     }
 
     public Optional<Failure> failure() {
@@ -60,17 +67,22 @@ public final class LogReads {
 
     public synchronized void cancel() {
         isCancelled = true;
+        stop();
+    }
+
+    private synchronized void stop() {
+        isStopped = true;
         waiting.forEach(Thread::interrupt);
     }
 
     private synchronized void enter() {
-        if (isCancelled) throw new Failure("The query was cancelled.", new CancellationException());
+        if (isStopped) throw new Failure("The query was cancelled.", new CancellationException());
         waiting.add(Thread.currentThread());
     }
 
     private synchronized void leave() {
         waiting.remove(Thread.currentThread());
-        if (isCancelled) {
+        if (isStopped) {
             // The thread outlives the query.
             var _ = Thread.interrupted();
         }

@@ -2,58 +2,91 @@ package io.chronik.sql.table.scan;
 
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.connect.ConnectEnvelope;
+import io.chronik.sql.table.columns.TopicShape;
+import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.MemberPositions;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the JSON in the value of a record: the value itself, or its decoded form if it has a schema. The accessors
-/// describe the record that was last read. Not thread-safe.
+/// Finds the [typed form][io.chronik.schemas.TypedReader] of a record's value: the value itself, or its decoded form if
+/// it has a schema. The accessors describe the record that was last read. Not thread-safe.
 final class RecordJson {
     private final TopicSchemas schemas;
     private final MemberPositions members;
+    private final Map<DataType, ValueSchema> envelopes = new IdentityHashMap<>();
     private byte[] array = {};
     private int start;
     private int end;
-    private TopicSchemas.@Nullable Decoded decoded;
-    private @Nullable String problem;
+    private ValueSchema schema = ValueSchema.NONE;
+    private TopicSchemas.@Nullable Payload payload;
+    private @Nullable String schemaProblem;
 
-    /// @param fields the members whose positions are wanted
-    RecordJson(TopicSchemas schemas, List<String> fields) {
+    RecordJson(TopicSchemas schemas, MemberPositions members) {
         this.schemas = schemas;
-        members = new MemberPositions(fields);
+        this.members = members;
     }
 
     /// Reads a record that is not a tombstone, and returns whether its value is JSON.
     boolean read(RecordCursor record) {
-        decoded = null;
-        problem = null;
         byte[] in = record.array();
         int from = record.valueStart();
         int to = from + record.valueLength();
         // An object needs no schema to be read, so the usual record costs no look at its headers.
-        return (from < to && in[from] == '{' && scan(in, from, to)) || readWithSchema(record);
+        return (from < to && in[from] == '{' && readPlain(in, from, to)) || readWithSchema(record);
     }
 
     /// Like [#read], but also finds a schema that only a header names.
     boolean readWithSchema(RecordCursor record) {
-        problem = null;
-        decoded = null;
+        schemaProblem = null;
         try {
-            decoded = schemas.decode(RecordPart.VALUE, record);
+            TopicSchemas.Payload found = schemas.find(RecordPart.VALUE, record);
+            if (found != null) return readTyped(found);
         } catch (InvalidPayloadException e) {
-            problem = String.valueOf(e.getMessage());
+            schemaProblem = String.valueOf(e.getMessage());
             return false;
         }
-        if (decoded != null) return scan(decoded.json(), 0, decoded.json().length);
         byte[] in = record.array();
         int from = record.valueStart();
         boolean hasByteOrderMark = record.valueLength() > 3
                 && in[from] == (byte) 0xEF
                 && in[from + 1] == (byte) 0xBB
                 && in[from + 2] == (byte) 0xBF;
-        return scan(in, hasByteOrderMark ? from + 3 : from, from + record.valueLength());
+        return readPlain(in, hasByteOrderMark ? from + 3 : from, from + record.valueLength());
+    }
+
+    private boolean readTyped(TopicSchemas.Payload found) throws InvalidPayloadException {
+        TopicSchemas.Reader reader = schemas.reader(found.id(), found.body().messagePath());
+        payload = found;
+        schema = reader.schema();
+        try {
+            return scan(reader.typed().toJson(found.body().payload()));
+        } catch (InvalidPayloadException e) {
+            throw new InvalidPayloadException(
+                    "it does not match the schema with " + found.id() + ": " + e.getMessage());
+        }
+    }
+
+    private boolean readPlain(byte[] in, int from, int to) {
+        payload = null;
+        schema = ValueSchema.NONE;
+        if (!scan(in, from, to)) return false;
+        ConnectEnvelope envelope = ConnectEnvelope.Start.isIn(in, from, to) ? ConnectEnvelope.read(in, from, to) : null;
+        if (envelope == null) return true;
+        if (envelopes.size() > TopicShape.MAX_COLUMNS) envelopes.clear();
+        schema = envelopes.computeIfAbsent(envelope.dataType(), ValueSchema::of);
+        return scan(envelope.json());
+    }
+
+    private boolean scan(String json) {
+        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+        return scan(bytes, 0, bytes.length);
     }
 
     private boolean scan(byte[] in, int from, int to) {
@@ -65,15 +98,35 @@ final class RecordJson {
         return end >= 0 && JsonScanner.space(in, end, to) == to;
     }
 
+    /// The text of `_value` for a record that is JSON: as `chronik consume` shows it.
+    byte @Nullable [] shown(RecordCursor record) {
+        try {
+            if (payload != null) return payload.shown();
+        } catch (InvalidPayloadException tooLarge) {
+            return RecordTexts.value(record);
+        }
+        return array == record.array() ? Arrays.copyOfRange(array, start, end) : RecordTexts.value(record);
+    }
+
+    /// Whether a value that is not JSON names a schema, and so has fields that cannot be read.
+    boolean hasUnreadableFields() {
+        return schemaProblem != null;
+    }
+
     /// Why the value is not JSON.
     String problem() {
-        return problem != null
-                ? problem
+        return schemaProblem != null
+                ? schemaProblem
                 : "it is not valid JSON in UTF-8, or has more than " + JsonScanner.MAX_DEPTH + " levels";
     }
 
-    TopicSchemas.@Nullable Decoded decoded() {
-        return decoded;
+    /// The same object for records with the same schema.
+    ValueSchema schema() {
+        return schema;
+    }
+
+    void addTo(TopicShape shape) {
+        shape.add(schema, array, start, end);
     }
 
     /// Valid if the value is an object.

@@ -27,9 +27,9 @@ final class RecordTexts {
         int start = record.keyStart();
         try {
             boolean mayHaveSchema = (record.keyLength() > 0 && in[start] == 0) || record.hasHeaders();
-            TopicSchemas.Decoded decoded = mayHaveSchema ? schemas.decode(RecordPart.KEY, record) : null;
-            if (decoded != null) {
-                byte[] json = decoded.json();
+            TopicSchemas.Payload payload = mayHaveSchema ? schemas.find(RecordPart.KEY, record) : null;
+            if (payload != null) {
+                byte[] json = payload.shown();
                 return json[0] == '"' ? JsonStrings.unquote(json, 0, json.length) : json;
             }
         } catch (InvalidPayloadException _) {

@@ -2,43 +2,70 @@ package io.chronik.sql.table.scan;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
-import io.chronik.admin.schema.RecordPart;
-import io.chronik.schemas.InvalidPayloadException;
-import io.chronik.schemas.wire.SchemaId;
+import io.chronik.admin.schema.LaterVersions;
 import io.chronik.sql.table.columns.TopicShape;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/// A topic with fixed ends, whose sample has been read. Thread-safe.
+/// A topic with fixed ends, and what one query knows about its records. That begins with a sample, which is the same
+/// for the same log. One thread uses it, while any may scan.
 public final class SampledTopic {
-    /// How far the search for a field goes, so that a typing error does not read a whole large topic.
-    private static final long MAX_SEARCH_BYTES = 256 << 20;
+    /// A batch on the border of two pieces is read twice, so pieces are much larger than batches.
+    private static final long PIECE_BYTES = 24 << 20;
+
+    private static final long MAX_PIECES_PER_RANGE = 1_024;
 
     final LogReads reads;
     final SourceTopic topic;
     final TopicSchemas schemas;
-    final TopicKnowledge known;
-
     private final List<OffsetRange> ranges;
+    private final Predicate<String> isRequired;
+    private final boolean keepsRecords;
+    private final TopicShape shape;
+    private final TopicSampler sampler;
+    private final double bytesPerOffset;
+    private final List<OffsetRange> surveyed = new ArrayList<>();
+    private final Set<Finding> added = new HashSet<>();
+    private int revision;
 
     /// Blocks.
-    public SampledTopic(LogReads reads, SourceTopic topic, List<OffsetRange> ranges) {
+    ///
+    /// @param isRequired whether the query names a field
+    /// @param keepsRecords whether records leave the log only at its start, so that findings stay true
+    public SampledTopic(
+            LogReads reads,
+            SourceTopic topic,
+            List<OffsetRange> ranges,
+            Predicate<String> isRequired,
+            boolean keepsRecords) {
         this.reads = reads;
         this.topic = topic;
         this.ranges = ranges;
+        this.isRequired = isRequired;
+        this.keepsRecords = keepsRecords;
         schemas = new TopicSchemas(reads, topic.name());
-        TopicKnowledge earlier = TopicKnowledge.of(topic);
-        known = mayUse(earlier.schemaIds()) ? earlier : new TopicKnowledge();
-        new TopicSampler(reads, topic, schemas, known).sample(ranges);
-        if (mayUseSchemas()) known.keepFor(topic);
+        shape = new TopicShape(isRequired);
+        sampler = new TopicSampler(reads, topic, schemas, shape);
+        sampler.sample(ranges);
+        bytesPerOffset = sampler.bytesPerOffset();
+        if (sampler.hasReadAll()) surveyed.addAll(ranges);
     }
 
     public List<OffsetRange> ranges() {
         return ranges;
     }
 
-    /// Scans and searches add to it.
     public TopicShape shape() {
-        return known.shape;
+        return shape;
+    }
+
+    /// Changes whenever the [#shape] may have.
+    public int revision() {
+        return revision;
     }
 
     /// If false, the principal must not see values that were decoded for others.
@@ -46,19 +73,73 @@ public final class SampledTopic {
         return !schemas.wasDenied();
     }
 
-    /// Looks for a field that the sample missed. Blocks.
-    public void search(String field) {
-        new TopicSampler(reads, topic, schemas, known).search(ranges, field, MAX_SEARCH_BYTES);
+    /// See [TopicSchemas#bases].
+    public List<LaterVersions.Basis> bases() {
+        return schemas.bases();
     }
 
-    private boolean mayUse(List<SchemaId> ids) {
-        for (SchemaId id : ids) {
-            try {
-                var _ = schemas.schema(RecordPart.VALUE, id);
-            } catch (InvalidPayloadException e) {
-                return false;
-            }
+    /// See [TopicSchemas#isCurrent(LaterVersions.Basis)].
+    public boolean isCurrent(LaterVersions.Basis basis) {
+        return schemas.isCurrent(basis);
+    }
+
+    /// An estimate.
+    double bytesPerOffset() {
+        return bytesPerOffset;
+    }
+
+    /// Pieces for several threads.
+    List<OffsetRange> split(OffsetRange range) {
+        long pieceOffsets = 1 + (long) (PIECE_BYTES / Math.max(1, bytesPerOffset));
+        long offsets = range.end() - range.start();
+        long size = Math.ceilDiv(offsets, Math.clamp(Math.ceilDiv(offsets, pieceOffsets), 1, MAX_PIECES_PER_RANGE));
+        List<OffsetRange> pieces = new ArrayList<>();
+        for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
+            pieces.add(rest.before(rest.start() + size));
+        return pieces;
+    }
+
+    /// Adds the fields of the subject's latest schema, which no record may have yet.
+    public void declareLatestSchema() {
+        revision++;
+        sampler.declareLatestSchema();
+    }
+
+    /// Adds what this query has found, and keeps it for later ones.
+    public void learn(List<Finding> findings) {
+        findings.forEach(this::add);
+        if (keepsRecords && mayUseSchemas() && !findings.isEmpty()) EarlierFindings.add(topic.id(), findings);
+    }
+
+    /// Adds what earlier queries have found within these ranges.
+    public void recall(List<OffsetRange> within) {
+        if (!keepsRecords) return;
+        for (Finding finding : EarlierFindings.within(topic.id(), within)) {
+            if (finding.shape().schemas().stream().allMatch(schemas::isCurrent)) add(finding);
         }
-        return true;
+    }
+
+    private void add(Finding finding) {
+        if (!added.add(finding)) return;
+        revision++;
+        shape.addAll(finding.shape());
+        if (finding.isComplete()) surveyed.add(finding.range());
+    }
+
+    /// Adds every record of the ranges, or of their two ends if they have more than about `maxBytes`. Returns whether
+    /// that was all of them. Blocks.
+    public boolean survey(List<OffsetRange> wanted, long maxBytes, int threads) {
+        double share = (double) maxBytes / Math.max(1, bytesPerOffset * (double) OffsetRange.count(wanted));
+        List<OffsetRange> parts = share >= 1
+                ? wanted
+                : wanted.stream().flatMap(range -> ends(range, share)).toList();
+        if (!OffsetRange.without(parts, surveyed).isEmpty()) recall(parts);
+        learn(new TopicSurvey(this, isRequired).read(OffsetRange.without(parts, surveyed), threads));
+        return share >= 1;
+    }
+
+    private static Stream<OffsetRange> ends(OffsetRange range, double share) {
+        long offsets = (long) (share / 2 * (double) (range.end() - range.start()));
+        return Stream.of(range.before(range.start() + offsets), range.from(range.end() - offsets));
     }
 }

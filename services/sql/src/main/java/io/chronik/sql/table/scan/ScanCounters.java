@@ -2,7 +2,9 @@ package io.chronik.sql.table.scan;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// What the scans of one topic have done in one run of a query. Thread-safe.
@@ -12,6 +14,12 @@ public final class ScanCounters {
     public final AtomicLong logRecords = new AtomicLong();
     public final AtomicLong copiedRecords = new AtomicLong();
     public final ProblemCounter undecodable = new ProblemCounter();
+
+    /// Those of the undecodable records that name a schema, if the query reads typed columns.
+    public final ProblemCounter unreadable = new ProblemCounter();
+
+    /// The columns of integers that a double would round.
+    public final Set<String> largeIntegerColumns = new ConcurrentSkipListSet<>();
 
     private final Map<String, ProblemCounter> mismatches = new ConcurrentSkipListMap<>();
 

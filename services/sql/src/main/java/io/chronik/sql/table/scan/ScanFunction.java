@@ -27,24 +27,17 @@ import org.duckdb.DuckDBTableFunctionInitInfo;
 public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan, ScanFunction.Run, ScanWorker> {
     public static final String NAME = "chronik_scan";
 
-    /// A batch on the border of two pieces is read twice, so pieces are much larger than batches.
-    private static final long PIECE_BYTES = 24 << 20;
-
-    private static final long MAX_PIECES_PER_RANGE = 1_024;
-
-    /// @param hasFields whether values are expected to be objects
+    /// @param columns those of the `layout` that the query may use
     /// @param isSplit whether several threads may read one range
     public record Scan(
             SampledTopic topic,
             List<OffsetRange> ranges,
             List<ScanColumn> columns,
-            boolean hasFields,
+            ScanLayout layout,
             boolean isSplit,
             ScanCounters counters) {
         long offsets() {
-            return ranges.stream()
-                    .mapToLong(range -> range.end() - range.start())
-                    .sum();
+            return OffsetRange.count(ranges);
         }
     }
 
@@ -102,21 +95,11 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
     @Override
     public Run init(DuckDBTableFunctionInitInfo info) {
         Scan scan = info.getBindData();
-        long pieceOffsets =
-                1 + (long) (PIECE_BYTES / Math.max(1, scan.topic().known.bytesPerOffset()));
         Queue<OffsetRange> pieces = new ConcurrentLinkedQueue<>();
-        scan.ranges().forEach(range -> pieces.addAll(scan.isSplit() ? split(range, pieceOffsets) : List.of(range)));
+        scan.ranges()
+                .forEach(range -> pieces.addAll(scan.isSplit() ? scan.topic().split(range) : List.of(range)));
         info.setMaxThreads(Math.max(1, pieces.size()));
         return new Run(pieces);
-    }
-
-    private static List<OffsetRange> split(OffsetRange range, long pieceOffsets) {
-        long offsets = range.end() - range.start();
-        long size = Math.ceilDiv(offsets, Math.clamp(Math.ceilDiv(offsets, pieceOffsets), 1, MAX_PIECES_PER_RANGE));
-        List<OffsetRange> pieces = new ArrayList<>();
-        for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
-            pieces.add(rest.before(rest.start() + size));
-        return pieces;
     }
 
     @Override

@@ -33,7 +33,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
         topic = scan.topic();
         counters = scan.counters();
         rows = new RowWriter(scan, projected);
-        bytesPerOffset = topic.known.bytesPerOffset();
+        bytesPerOffset = topic.bytesPerOffset();
     }
 
     /// Returns the number of rows, which is 0 only when no piece is left.

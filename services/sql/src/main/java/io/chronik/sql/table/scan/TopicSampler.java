@@ -5,18 +5,15 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.schemas.InvalidPayloadException;
-import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.SchemaId;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import io.chronik.sql.table.columns.TopicShape;
+import io.chronik.sql.table.json.MemberPositions;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/// Reads the records from which columns are inferred. The same log always gives the same sample. Not thread-safe.
+/// Reads the records from which a query takes its first columns. The same log always gives the same sample. Not
+/// thread-safe.
 final class TopicSampler {
     /// A topic with at most this many offsets is read whole, up to [#MAX_BYTES].
     private static final long SMALL_TOPIC_OFFSETS = 5_000;
@@ -27,74 +24,39 @@ final class TopicSampler {
     private static final int PROBE_BYTES = 8 << 10;
     private static final int MAX_PROBES = 48;
     private static final int NEWEST_OFFSETS = 8;
-    private static final int MAX_MATCHES = 200;
 
     private final LogReads reads;
     private final SourceTopic topic;
     private final TopicSchemas schemas;
-    private final TopicKnowledge known;
+    private final TopicShape shape;
     private final RecordJson json;
     private long bytesRead;
-    private int matches;
-    private int nullMatches;
-    private int placesBefore;
+    private long offsetsRead;
+    private boolean hasReadAll;
 
-    TopicSampler(LogReads reads, SourceTopic topic, TopicSchemas schemas, TopicKnowledge known) {
+    TopicSampler(LogReads reads, SourceTopic topic, TopicSchemas schemas, TopicShape shape) {
         this.reads = reads;
         this.topic = topic;
         this.schemas = schemas;
-        this.known = known;
-        json = new RecordJson(schemas, List.of());
+        this.shape = shape;
+        json = new RecordJson(schemas, new MemberPositions(List.of()));
     }
 
-    void sample(List<OffsetRange> ranges) {
-        List<OffsetRange> fresh = known.unsampled(ranges);
-        long offsets = offsetsOf(ranges);
-        double freshBytes = known.bytesPerOffset() * (double) offsetsOf(fresh);
-        if (offsets <= SMALL_TOPIC_OFFSETS || (freshBytes > 0 && freshBytes <= budgetBytes(offsets))) readAll(fresh);
-        else if (!fresh.isEmpty()) probe(fresh, offsets);
-        known.markSampled(fresh);
+    void sample(List<OffsetRange> all) {
+        List<OffsetRange> ranges =
+                all.stream().filter(range -> !range.isEmpty()).toList();
+        long offsets = OffsetRange.count(ranges);
+        if (offsets <= SMALL_TOPIC_OFFSETS) readAll(ranges);
+        else probe(ranges, offsets);
         if (offsets == 0) declareLatestSchema();
     }
 
-    private static long offsetsOf(List<OffsetRange> ranges) {
-        return ranges.stream().mapToLong(range -> range.end() - range.start()).sum();
+    double bytesPerOffset() {
+        return (double) bytesRead / Math.max(1, offsetsRead);
     }
 
-    /// Reads the newest records first, and adds those that may have this field.
-    void search(List<OffsetRange> ranges, String field, long maxBytes) {
-        Pattern name = Pattern.compile('"' + Pattern.quote(field) + "\"\\s*:\\s*(null)?", Pattern.CASE_INSENSITIVE);
-        placesBefore = known.shape.typedPlaces(field);
-        Deque<OffsetRange> pending = new ArrayDeque<>(ranges);
-        double bytesPerOffset = Math.max(1, known.bytesPerOffset());
-        long stepBytes = MIN_BYTES;
-        while (!pending.isEmpty() && matches == 0 && bytesRead < maxBytes) {
-            OffsetRange range = pending.remove();
-            OffsetRange newest = range.from(range.end() - 1 - (long) (stepBytes / bytesPerOffset));
-            if (newest.start() > range.start()) pending.add(range.before(newest.start()));
-            while (!newest.isEmpty() && matches < MAX_MATCHES && bytesRead < maxBytes) {
-                RecordCursor cursor = read(newest, Math.min(MAX_BYTES, stepBytes));
-                while (cursor.next()) addIfMatching(cursor, name, field);
-                newest = newest.from(cursor.nextOffset());
-            }
-            stepBytes = Math.min(2 * stepBytes, 8 * MAX_BYTES);
-        }
-        if (matches == 0 && !known.schemaIds().isEmpty()) declareLatestSchema();
-    }
-
-    private void addIfMatching(RecordCursor cursor, Pattern name, String field) {
-        if (cursor.valueLength() < 0 || !json.read(cursor)) return;
-        declareSchema();
-        String text = new String(json.array(), json.start(), json.end() - json.start(), StandardCharsets.UTF_8);
-        if (matches >= MAX_MATCHES) return;
-        Matcher found = name.matcher(text);
-        if (!found.find()) return;
-        // Many nulls say no more than a few.
-        boolean isNull = found.group(1) != null && !found.find();
-        if (isNull && nullMatches++ >= MAX_MATCHES) return;
-        add(cursor, field);
-        // The name can be null here, or in a place that has no columns, such as a string or a JSON column.
-        if (known.shape.typedPlaces(field) > placesBefore) matches++;
+    boolean hasReadAll() {
+        return hasReadAll;
     }
 
     private void readAll(List<OffsetRange> ranges) {
@@ -106,6 +68,7 @@ final class TopicSampler {
                 rest = readOnce(rest, limit - bytesRead);
             if (!rest.isEmpty()) unread.add(rest);
         }
+        hasReadAll = unread.isEmpty();
         for (OffsetRange rest : unread) {
             if (bytesRead < 4 * MAX_BYTES) readNewest(rest);
         }
@@ -126,8 +89,7 @@ final class TopicSampler {
     }
 
     private long budgetBytes(long topicOffsets) {
-        return Math.clamp(
-                (long) (known.bytesPerOffset() * (double) topicOffsets * SHARE_OF_TOPIC), MIN_BYTES, MAX_BYTES);
+        return Math.clamp((long) (bytesPerOffset() * (double) topicOffsets * SHARE_OF_TOPIC), MIN_BYTES, MAX_BYTES);
     }
 
     private void readNewest(OffsetRange range) {
@@ -142,8 +104,8 @@ final class TopicSampler {
     /// Returns the rest of the range.
     private OffsetRange readOnce(OffsetRange range, long maxBytes) {
         RecordCursor cursor = read(range, maxBytes);
-        known.addSize(cursor.fetchedOffsets(), cursor.sizeBytes());
-        while (cursor.next()) add(cursor, "");
+        offsetsRead += cursor.fetchedOffsets();
+        while (cursor.next()) add(cursor);
         return range.from(cursor.nextOffset());
     }
 
@@ -153,24 +115,16 @@ final class TopicSampler {
         return cursor;
     }
 
-    private void add(RecordCursor cursor, String requiredField) {
-        if (cursor.valueLength() < 0 || !json.readWithSchema(cursor)) return;
-        declareSchema();
-        TopicSchemas.Decoded decoded = json.decoded();
-        // A JSON Schema can leave fields open; the other formats describe all of them.
-        if (decoded == null || decoded.schema().type() == SchemaType.JSON)
-            known.shape.observe(json.array(), json.start(), json.end(), requiredField);
+    private void add(RecordCursor cursor) {
+        if (cursor.valueLength() >= 0 && json.readWithSchema(cursor))
+            shape.addInOrder(json.schema(), json.array(), json.start(), json.end());
     }
 
-    private void declareSchema() {
-        TopicSchemas.Decoded decoded = json.decoded();
-        if (decoded != null) known.declare(decoded.id(), decoded.messagePath(), decoded.schema());
-    }
-
-    private void declareLatestSchema() {
+    void declareLatestSchema() {
         Optional<SchemaId> id = schemas.latestId(RecordPart.VALUE);
         try {
-            if (id.isPresent()) known.declare(id.get(), List.of(), schemas.schema(RecordPart.VALUE, id.get()));
+            if (id.isPresent())
+                shape.declare(schemas.reader(id.get(), List.of()).schema());
         } catch (InvalidPayloadException _) {
             // Records that use this schema are counted as undecodable.
         }

@@ -4,23 +4,31 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.wire.Envelope;
 import io.chronik.schemas.wire.SchemaId;
 import io.chronik.schemas.wire.WireFormat;
+import io.chronik.sql.table.columns.ValueSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,22 +46,42 @@ final class TopicSchemas {
 
     private static long cachedChars;
 
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    record Decoded(byte[] json, SchemaId id, List<Integer> messagePath, ParsedSchema schema) {}
+    /// A key or value that names a schema.
+    record Payload(SchemaId id, ParsedSchema schema, Envelope.Body body) {
+        /// As `chronik consume` shows it.
+        byte[] shown() throws InvalidPayloadException {
+            return schema.codec(body.messagePath()).toJson(body.payload()).getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    record Reader(TypedReader typed, ValueSchema schema) {}
+
+    private record Message(SchemaId id, List<Integer> path) {}
 
     private record Lookup(@Nullable ParsedSchema schema, String problem) {}
 
     private final LogReads reads;
     private final String topic;
+    private final RegistryClient registry;
     private final Map<RecordPart, Map<SchemaId, Lookup>> lookups =
             Map.of(RecordPart.KEY, new ConcurrentHashMap<>(), RecordPart.VALUE, new ConcurrentHashMap<>());
-    private int misses;
+    private final Map<Message, Reader> readers = new ConcurrentHashMap<>();
+    private final Map<SchemaId, Boolean> keySchemas = new ConcurrentHashMap<>();
+    private final Set<LaterVersions.Basis> bases = ConcurrentHashMap.newKeySet();
+    private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
+
+    // Guarded by this object's monitor.
+    private final Map<RecordPart, Integer> misses = new EnumMap<>(RecordPart.class);
+    private final LaterVersions laterVersions;
+
     private volatile boolean wasDenied;
     private volatile @Nullable Boolean hasKeySubject;
 
     TopicSchemas(LogReads reads, String topic) {
         this.reads = reads;
         this.topic = topic;
+        registry = reads.call(TopicSource::registry);
+        laterVersions = new LaterVersions(registry, TopicSchemas::parse);
     }
 
     /// Whether the principal was denied a schema.
@@ -63,32 +91,92 @@ final class TopicSchemas {
 
     /// Null if the bytes do not name a schema.
     @Nullable
-    Decoded decode(RecordPart part, RecordCursor record) throws InvalidPayloadException {
+    Payload find(RecordPart part, RecordCursor record) throws InvalidPayloadException {
         ByteBuffer data = Objects.requireNonNull(part == RecordPart.KEY ? record.key() : record.value());
         ByteBuffer header = null;
         for (var candidate : record.headers()) {
             if (candidate.key().equals(part.header()) && candidate.value() != null)
                 header = ByteBuffer.wrap(candidate.value());
         }
-        // Keys are often binary numbers, which can look like a prefix.
-        if (header == null && (WireFormat.prefixId(data) <= 0 || (part == RecordPart.KEY && !hasKeySubject())))
-            return null;
+        if (header == null && WireFormat.prefixId(data) <= 0) return null;
         Envelope envelope = WireFormat.read(header, data).orElseThrow();
+        if (header == null && part == RecordPart.KEY && !isKeySchema(envelope.id())) return null;
         ParsedSchema schema = schema(part, envelope.id());
-        try {
-            Envelope.Body body = envelope.body(schema.type());
-            String json = schema.codec(body.messagePath()).toJson(body.payload());
-            return new Decoded(json.getBytes(StandardCharsets.UTF_8), envelope.id(), body.messagePath(), schema);
-        } catch (InvalidPayloadException e) {
-            throw new InvalidPayloadException(
-                    "it does not match the schema with " + envelope.id() + ": " + e.getMessage());
+        return new Payload(envelope.id(), schema, envelope.body(schema.type()));
+    }
+
+    /// Keys are often binary numbers, which can look like a prefix. So a subject for keys must exist, or the schema
+    /// must be registered under its record's name.
+    private boolean isKeySchema(SchemaId id) throws InvalidPayloadException {
+        if (hasKeySubject()) return true;
+        ParsedSchema schema = schema(RecordPart.KEY, id);
+        Boolean isRegistered = keySchemas.get(id);
+        if (isRegistered == null) {
+            isRegistered = ask(() -> laterVersions.usage(topic, RecordPart.KEY, id, schema.recordName(List.of())))
+                    .flatMap(usage -> usage)
+                    .isPresent();
+            keySchemas.put(id, isRegistered);
         }
+        return isRegistered;
+    }
+
+    /// The reader of values, which stays the same during the query.
+    Reader reader(SchemaId id, List<Integer> messagePath) throws InvalidPayloadException {
+        Message message = new Message(id, messagePath);
+        Reader reader = readers.get(message);
+        if (reader != null) return reader;
+        ParsedSchema schema = schema(RecordPart.VALUE, id);
+        Optional<LaterVersions.Found> later =
+                ask(() -> laterVersions.of(topic, RecordPart.VALUE, id, schema, messagePath));
+        later.flatMap(LaterVersions.Found::basis).ifPresent(bases::add);
+        TypedReader typed = schema.typedReader(
+                messagePath, later.map(LaterVersions.Found::versions).orElse(List.of()));
+        return readers.computeIfAbsent(
+                message, _ -> new Reader(typed, new ValueSchema(Optional.of(id), messagePath, typed.dataType())));
+    }
+
+    /// What the typed forms of the values that were read depend on.
+    List<LaterVersions.Basis> bases() {
+        return bases.stream()
+                .sorted(Comparator.comparing(LaterVersions.Basis::subject))
+                .toList();
+    }
+
+    /// Whether the principal may read the subject, and it has the same latest version.
+    boolean isCurrent(LaterVersions.Basis basis) {
+        return checkedBases.computeIfAbsent(
+                basis, _ -> ask(() -> LaterVersions.isCurrent(registry, basis)).orElse(false));
+    }
+
+    /// Whether records of this schema, which an earlier query has read, still have the same type for this principal.
+    boolean isCurrent(ValueSchema schema) {
+        try {
+            return schema.id().isEmpty()
+                    || reader(schema.id().get(), schema.messagePath()).schema.equals(schema);
+        } catch (InvalidPayloadException e) {
+            return false;
+        }
+    }
+
+    /// Empty if the registry rejects the request.
+    private synchronized <T> Optional<T> ask(Supplier<T> request) {
+        try {
+            return Optional.of(reads.call(_ -> request.get()));
+        } catch (Failure | KafkaException e) {
+            failIfOutage(e);
+            wasDenied |= isDenial(e);
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isDenial(RuntimeException e) {
+        return RegistryError.hasStatus(e, 401) || RegistryError.hasStatus(e, 403);
     }
 
     ParsedSchema schema(RecordPart part, SchemaId id) throws InvalidPayloadException {
         Map<SchemaId, Lookup> known = Objects.requireNonNull(lookups.get(part));
         Lookup lookup = known.get(id);
-        if (lookup == null) lookup = lookUp(part.subjectOf(topic), id, known);
+        if (lookup == null) lookup = lookUp(part, id, known);
         if (lookup.schema() == null)
             throw new InvalidPayloadException("the schema with " + id + " cannot be used: " + lookup.problem());
         return lookup.schema();
@@ -114,24 +202,27 @@ final class TopicSchemas {
         return exists;
     }
 
-    private synchronized Lookup lookUp(String subject, SchemaId id, Map<SchemaId, Lookup> known) {
+    private synchronized Lookup lookUp(RecordPart part, SchemaId id, Map<SchemaId, Lookup> known) {
         Lookup lookup = known.get(id);
         if (lookup != null) return lookup;
-        if (misses >= MAX_MISSES) return new Lookup(null, "the topic has too many unknown schema ids");
-        lookup = fetch(subject, id);
-        if (lookup.schema() == null) misses++;
+        if (misses.getOrDefault(part, 0) >= MAX_MISSES)
+            return new Lookup(null, "the topic has too many unknown schema ids");
+        lookup = fetch(part, id);
+        if (lookup.schema() == null) misses.merge(part, 1, Integer::sum);
         known.put(id, lookup);
         return lookup;
     }
 
-    private Lookup fetch(String subject, SchemaId id) {
+    private Lookup fetch(RecordPart part, SchemaId id) {
+        String subject = part.subjectOf(topic);
         SchemaSource text;
         try {
             text = reads.call(source ->
                     source.registry().source(subject, source.registry().schemaUsedFor(id, subject)));
         } catch (Failure | KafkaException e) {
             failIfOutage(e);
-            wasDenied |= RegistryError.hasStatus(e, 401) || RegistryError.hasStatus(e, 403);
+            // A key that only looks like a prefix can name any schema.
+            wasDenied |= isDenial(e) && (part == RecordPart.VALUE || hasKeySubject());
             return new Lookup(
                     null, RegistryError.hasStatus(e, 404) ? "it is not in the registry" : AdminResults.reason(e));
         }

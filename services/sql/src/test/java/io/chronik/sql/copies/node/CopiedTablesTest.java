@@ -129,7 +129,9 @@ class CopiedTablesTest {
         // When
         topics.append("orders", 1, 5, "k", "{\"text\":\"\",\"added\":1}");
         Function<TopicTable, String> added = table -> table.select(ScanBounds.ALL, "added"::equals);
-        assertThat(assertSame(added)).isZero();
+        assertThat(assertSame(added))
+                .as("a file without the column has no such values")
+                .isEqualTo(4);
         catchUp();
 
         // Then
@@ -143,8 +145,9 @@ class CopiedTablesTest {
         Path links;
         try (QueryCopies copies = copies();
                 DuckDBConnection connection = connect()) {
-            TopicTable table =
-                    new TopicTables(connection, topics, copies).open("orders").orElseThrow();
+            TopicTable table = new TopicTables(connection, topics, copies, 1)
+                    .open("orders")
+                    .orElseThrow();
             String sql = table.select(ScanBounds.ALL, "n"::equals);
             links = copies.directory();
             TopicFiles.deleteCopies(TopicFiles.directory(directory, topic.id()));
@@ -247,7 +250,10 @@ class CopiedTablesTest {
 
     private QueryCopies borrowedCopies() {
         QueryCopies copies = copies();
-        assertThat(copies.replace(topic, topics.ranges(topic, List.of(0)), TableColumn.FIXED))
+        assertThat(copies.replace(
+                        topic,
+                        topics.ranges(topic, List.of(0)),
+                        new TableCopies.Use(TableColumn.FIXED, _ -> false, true, _ -> true)))
                 .isNotEmpty();
         return copies;
     }
@@ -291,12 +297,12 @@ class CopiedTablesTest {
 
     private Outcome run(TableCopies copies, Function<TopicTable, String> select) throws SQLException {
         try (DuckDBConnection connection = connect()) {
-            TopicTables tables = new TopicTables(connection, topics, copies);
+            TopicTables tables = new TopicTables(connection, topics, copies, 1);
             TopicTable table = tables.open("orders").orElseThrow();
             List<String> rows;
             do rows = rows(connection, select.apply(table));
             while (tables.widenColumns());
-            SqlStats stats = tables.stats(0);
+            SqlStats stats = tables.stats(0, List.of());
             SqlStats.Topic counts = stats.topics().getFirst();
             return new Outcome(
                     new Answer(rows, counts.undecodableRecords(), counts.mismatchedValues()), stats.parquetRecords());

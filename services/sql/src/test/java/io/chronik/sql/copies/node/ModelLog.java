@@ -7,6 +7,7 @@ import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;
 import java.io.IOException;
@@ -134,7 +135,8 @@ final class ModelLog implements CopyWriter {
         try {
             List<String> lines = read(range.start(), fileEnd);
             Files.write(path, lines);
-            FileContents contents = new FileContents(TableColumn.FIXED, DecodingCounts.NONE);
+            FileContents contents = new FileContents(
+                    TableColumn.FIXED, DecodingCounts.NONE, new ColumnFacts(false, false, List.of(), List.of()));
             return new WrittenFile(
                     fileEnd,
                     layout,
