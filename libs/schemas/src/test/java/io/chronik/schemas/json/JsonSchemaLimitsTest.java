@@ -72,7 +72,13 @@ class JsonSchemaLimitsTest {
                 .isEqualTo(VALID);
         assertThat(verdict(parse("{'pattern':'.{999}b'}"), "'" + "a".repeat(200_000) + "'"))
                 .contains("too many steps");
-        for (String unsupported : new String[] {"((a{1000}){1000}){1000}", "(a)\\\\1", "a(?=b)", "(?i)[a-\\\\uffff]"}) {
+        assertThat(verdict(parse("{'pattern':'((a{1000}){1000}){1000}'}"), "'a'"))
+                .endsWith("(pattern)");
+        assertThat(verdict(parse("{'pattern':'^(a+(?=a))+$'}"), "'" + "a".repeat(10_000) + "!'"))
+                .endsWith("(pattern)");
+        assertThat(verdict(parse("{'pattern':'^(?=.*b)(a|b)+$'}"), "'" + "a".repeat(20_000) + "b'"))
+                .isEqualTo(VALID);
+        for (String unsupported : new String[] {"(((a?){1000}){1000}){1000}", "(a)\\\\1", "(?i)[a-\\\\uffff]"}) {
             assertThat(verdict(parse("{'pattern':'" + unsupported + "'}"), "'a'"))
                     .contains("cannot be checked");
         }

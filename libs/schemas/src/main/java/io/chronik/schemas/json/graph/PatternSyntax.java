@@ -1,55 +1,50 @@
 package io.chronik.schemas.json.graph;
 
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Translates a regular expression from ECMA-262, which JSON Schema prescribes, to the syntax of RE2/J.
-///
-/// RE2/J has no lookaheads. Most that occur in schemas follow a leading `^`, as in `^(?=.*\d)(?!admin).{8,}$`, and
-/// such a pattern is split into conditions that are matched one by one. Other syntax that RE2/J lacks is passed on.
+/// Syntax that RE2/J lacks is passed on.
 final class PatternSyntax {
     private static final String SPACES =
             "\\t-\\r \\xA0\\x{1680}\\x{2000}-\\x{200A}\\x{2028}\\x{2029}\\x{202F}" + "\\x{205F}\\x{3000}\\x{FEFF}";
     private static final String ALL = "\\x00-\\x{10FFFF}";
 
-    /// A text matches the pattern if, for each condition, a search for `regex` gives `expected`.
-    record Condition(String regex, boolean expected) {}
+    /// The general categories by their long names. RE2/J has only the short ones.
+    private static final Map<String, String> CATEGORIES = Stream.of(("Letter=L Lowercase_Letter=Ll Uppercase_Letter=Lu"
+                            + " Titlecase_Letter=Lt Cased_Letter=LC Modifier_Letter=Lm Other_Letter=Lo Mark=M Combining_Mark=M"
+                            + " Nonspacing_Mark=Mn Spacing_Mark=Mc Enclosing_Mark=Me Number=N Decimal_Number=Nd digit=Nd"
+                            + " Letter_Number=Nl Other_Number=No Punctuation=P punct=P Connector_Punctuation=Pc"
+                            + " Dash_Punctuation=Pd Open_Punctuation=Ps Close_Punctuation=Pe Initial_Punctuation=Pi"
+                            + " Final_Punctuation=Pf Other_Punctuation=Po Symbol=S Math_Symbol=Sm Currency_Symbol=Sc"
+                            + " Modifier_Symbol=Sk Other_Symbol=So Separator=Z Space_Separator=Zs Line_Separator=Zl"
+                            + " Paragraph_Separator=Zp Other=C Control=Cc cntrl=Cc Format=Cf Surrogate=Cs Private_Use=Co"
+                            + " Unassigned=Cn")
+                    .split(" ", -1))
+            .map(pair -> pair.split("=", -1))
+            .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
     private final String pattern;
     private final StringBuilder translated = new StringBuilder();
-    /// Where each outermost group ends in `translated`, exclusive.
-    private final List<Integer> groupEnds = new ArrayList<>();
 
     private int at;
-    private int depth;
     private boolean inClass;
-    private boolean hasOuterAlternatives;
 
     private PatternSyntax(String pattern) {
         this.pattern = pattern;
     }
 
-    static List<Condition> translate(String pattern) {
+    static String translate(String pattern) {
         var syntax = new PatternSyntax(pattern);
         while (syntax.at < pattern.length()) syntax.translateNext();
-        return syntax.conditions();
+        return syntax.translated.toString();
     }
 
-    private List<Condition> conditions() {
-        String regex = translated.toString();
-        if (hasOuterAlternatives || !regex.startsWith("^")) return List.of(new Condition(regex, true));
-        List<Condition> conditions = new ArrayList<>();
-        int start = 1;
-        for (int end : groupEnds) {
-            boolean positive = regex.startsWith("(?=", start);
-            boolean repeated = end < regex.length() && "*+?{".indexOf(regex.charAt(end)) >= 0;
-            if (repeated || !(positive || regex.startsWith("(?!", start))) break;
-            conditions.add(new Condition("^(?:" + regex.substring(start + 3, end), positive));
-            start = end;
-        }
-        conditions.add(new Condition("^" + regex.substring(start), true));
-        return conditions;
+    /// A translated pattern in the JDK's syntax, which knows more Unicode properties.
+    static String forJdk(String translated) {
+        return translated.replace("\\p{", "\\p{Is").replace("\\P{", "\\P{Is").replace("&&", "&\\&");
     }
 
     private void translateNext() {
@@ -63,9 +58,6 @@ final class PatternSyntax {
             translated.append(classStart());
         } else {
             translated.append(next);
-            if (next == '(') depth++;
-            if (next == ')' && --depth == 0) groupEnds.add(translated.length());
-            if (next == '|' && depth == 0) hasOuterAlternatives = true;
         }
     }
 
@@ -83,8 +75,16 @@ final class PatternSyntax {
         if (escaped == 'c' && at < pattern.length()) return codePoint(pattern.charAt(at++) % 32);
         if (escaped == 'u' && pattern.startsWith("{", at)) return "\\x";
         if (escaped == 'u' && isHexAt(at)) return codePoint(unicodeEscape());
-        if ((escaped == 'p' || escaped == 'P') && (skip("{Script=") || skip("{sc="))) return "\\" + escaped + "{";
+        if ((escaped == 'p' || escaped == 'P') && skip("{")) return "\\" + escaped + "{" + property();
         return "\\" + escaped;
+    }
+
+    private String property() {
+        var _ = skip("Script=") || skip("sc=") || skip("General_Category=") || skip("gc=");
+        int end = Math.max(at, pattern.indexOf('}', at));
+        String name = pattern.substring(at, end);
+        at = end;
+        return CATEGORIES.getOrDefault(name, name);
     }
 
     private int unicodeEscape() {

@@ -3,13 +3,12 @@ package io.chronik.schemas.json.graph;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.chronik.base.PatternSize;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// A regular expression of a schema, matched by RE2/J in linear time.
+/// A regular expression of a schema. RE2/J matches it in linear time, or else [PatternSearch] does within the budget.
 ///
-/// A valid pattern that RE2/J cannot run, such as one with a backreference, does not keep its schema from being
+/// A valid pattern that neither can run, such as one with a backreference, does not keep its schema from being
 /// registered: clients can still use it. Matching it here is [undecidable][UndecidableException].
 public final class SchemaPattern {
     static final int MAX_CHARS = 4_096;
@@ -24,38 +23,36 @@ public final class SchemaPattern {
     private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7F]|\\\\[upP]|\\\\x\\{|\\[\\^?\\]");
     private static final Pattern LITERAL_PREFIX = Pattern.compile("\\^([\\w-]*)(?:[^*?{|\\w-][^|]*)?");
 
-    private record Search(Pattern regex, boolean expected) {}
-
     private final String text;
-    /// Empty if RE2/J cannot run the pattern.
-    private final List<Search> searches;
+    private final @Nullable Pattern regex;
+    private final PatternTree.@Nullable Node tree;
 
+    /// The instructions that were compiled, also if they were too many to use.
     private final int instructions;
 
-    private SchemaPattern(String text, List<Search> searches) {
+    private SchemaPattern(String text, @Nullable Pattern regex, PatternTree.@Nullable Node tree, int instructions) {
         this.text = text;
-        this.instructions =
-                searches.stream().mapToInt(s -> s.regex().programSize()).sum();
-        this.searches = instructions > MAX_INSTRUCTIONS ? List.of() : searches;
+        this.regex = regex;
+        this.tree = tree;
+        this.instructions = instructions;
     }
 
     static SchemaPattern compile(String text) {
-        if (text.length() > MAX_CHARS || foldsUnicode(text)) return new SchemaPattern(text, List.of());
-        List<Search> searches = new ArrayList<>();
-        int instructions = 0;
-        for (PatternSyntax.Condition condition : PatternSyntax.translate(text)) {
-            if (instructions > MAX_INSTRUCTIONS || PatternSize.isTooLarge(condition.regex())) {
-                return new SchemaPattern(text, List.of());
-            }
-            try {
-                Pattern regex = Pattern.compile(condition.regex());
-                instructions += regex.programSize();
-                searches.add(new Search(regex, condition.expected()));
-            } catch (PatternSyntaxException unsupported) {
-                return new SchemaPattern(text, List.of());
-            }
+        if (text.length() > MAX_CHARS || foldsUnicode(text)) return new SchemaPattern(text, null, null, 0);
+        String translated = PatternSyntax.translate(text);
+        Pattern regex = PatternSize.isTooLarge(translated) ? null : linear(translated);
+        int instructions = regex == null ? 0 : regex.programSize();
+        if (regex != null && instructions <= MAX_INSTRUCTIONS)
+            return new SchemaPattern(text, regex, null, instructions);
+        return new SchemaPattern(text, null, PatternTree.parse(translated).orElse(null), instructions);
+    }
+
+    private static @Nullable Pattern linear(String translated) {
+        try {
+            return Pattern.compile(translated);
+        } catch (PatternSyntaxException unsupported) {
+            return null;
         }
-        return new SchemaPattern(text, searches);
     }
 
     /// RE2/J folds the case of a range one code point at a time, which is slow, and for some never ends.
@@ -65,12 +62,18 @@ public final class SchemaPattern {
                 && BEYOND_ASCII.matcher(text).find();
     }
 
-    /// The JDK's parser tells a mistake from syntax that RE2/J lacks. Its backtracking matcher is never run.
+    /// The JDK's parser tells a mistake from syntax that cannot be run here. Its backtracking matcher is never run.
     Optional<String> syntaxError() {
-        if (!searches.isEmpty()) return Optional.empty();
+        if (regex != null || tree != null) return Optional.empty();
         if (text.length() > MAX_CHARS) return Optional.of("it is longer than " + MAX_CHARS + " characters");
+        boolean isValidTranslated =
+                jdkError(PatternSyntax.forJdk(PatternSyntax.translate(text))).isEmpty();
+        return isValidTranslated ? Optional.empty() : jdkError(text);
+    }
+
+    private static Optional<String> jdkError(String pattern) {
         try {
-            var _ = java.util.regex.Pattern.compile(text);
+            var _ = java.util.regex.Pattern.compile(pattern);
             return Optional.empty();
         } catch (java.util.regex.PatternSyntaxException invalid) {
             return Optional.of(JsonText.quoted(invalid.getDescription()) + " near index " + invalid.getIndex());
@@ -84,15 +87,13 @@ public final class SchemaPattern {
 
     /// Whether the pattern occurs anywhere in `value`.
     public boolean matches(String value, WorkBudget budget) {
-        if (searches.isEmpty()) {
-            throw new UndecidableException("the pattern " + JsonText.quoted(text) + " is too large, or has a"
-                    + " backreference, a lookbehind, or a lookahead that does not follow the leading ^");
+        if (tree != null) return PatternSearch.finds(tree, value, budget);
+        if (regex == null) {
+            throw new UndecidableException("the pattern " + JsonText.quoted(text)
+                    + " has a backreference, or other syntax that is not supported");
         }
         budget.spendOnMatch(value.length(), instructions);
-        for (Search search : searches) {
-            if (search.regex().matcher(value).find() != search.expected()) return false;
-        }
-        return true;
+        return regex.matcher(value).find();
     }
 
     /// False if the patterns start with different literal text, so that no value matches both.
