@@ -63,10 +63,20 @@ final class FieldCompatibility {
         Encoding encoding = encoding(reader);
         if (encoding != encoding(writer)) return false;
         boolean named = encoding == Encoding.MESSAGE || encoding == Encoding.GROUP;
-        return !named
-                || reader.getMessageType()
-                        .getFullName()
-                        .equals(writer.getMessageType().getFullName());
+        return !named || isSameMessage(reader.getMessageType(), writer.getMessageType());
+    }
+
+    /// A message may move to another package, because no name is encoded. The well-known types have their own JSON.
+    private static boolean isSameMessage(Descriptor reader, Descriptor writer) {
+        if (reader.getFullName().equals(writer.getFullName())) return true;
+        return !reader.getFile().getPackage().equals("google.protobuf")
+                && !writer.getFile().getPackage().equals("google.protobuf")
+                && nameInPackage(reader).equals(nameInPackage(writer));
+    }
+
+    private static String nameInPackage(Descriptor message) {
+        String prefix = message.getFile().getPackage();
+        return message.getFullName().substring(prefix.isEmpty() ? 0 : prefix.length() + 1);
     }
 
     /// Strings, bytes and messages are written alike whether they are repeated or not. Repeated numbers may be packed,

@@ -145,6 +145,13 @@ final class ProtobufCompatibility {
         for (FieldDescriptor member : written.getFields()) {
             FieldDescriptor field = oneof.getContainingType().findFieldByNumber(member.getNumber());
             if (field != null && oneof.equals(field.getRealContainingOneof())) continue;
+            if (field != null) {
+                findings.warning(
+                        member.getFullName(),
+                        findings.reader() + " reads field " + member.getNumber() + " outside the oneof "
+                                + oneof.getName() + ", which is then not set");
+                continue;
+            }
             findings.problem(
                     member.getFullName(),
                     "field " + member.getNumber() + " is missing from the oneof " + oneof.getName() + " of "

@@ -141,6 +141,19 @@ class JsonCompatibilityTest {
     }
 
     @Test
+    void lenientAllowsClosingAnOpenObjectButNotRemovingItsProperties() throws Exception {
+        ParsedSchema open = parse("{'properties':{'id':{'type':'string'}}}");
+        ParsedSchema closed = parse("{'properties':{'id':{'type':'string'}},'additionalProperties':false}");
+        var lenient = new CompatibilityCheck(Direction.BACKWARD, true);
+
+        assertThat(result(closed.checkCompatibility(open, lenient))).isEqualTo("warn");
+        assertThat(result(closed.checkCompatibility(open, CompatibilityCheck.BACKWARD)))
+                .isEqualTo("#/additionalProperties");
+        assertThat(result(parse("{'additionalProperties':false}").checkCompatibility(open, lenient)))
+                .isEqualTo("#/properties/id");
+    }
+
+    @Test
     void lenientStillRejectsAnotherTypeAndANewRequiredProperty() throws Exception {
         ParsedSchema old = parse("{'oneOf':[{'properties':{'id':{'type':'string'}}}]}");
         var lenient = new CompatibilityCheck(Direction.BACKWARD, true);

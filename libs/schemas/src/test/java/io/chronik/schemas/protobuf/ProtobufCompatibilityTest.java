@@ -68,7 +68,8 @@ class ProtobufCompatibilityTest {
             oneof o { A a = 1; }       | oneof p { A a = 1; B b = 2; }   | ok  | M.b
             oneof o { A a = 1; }       | oneof o { B a = 1; }            | M.a | M.a
             A a = 1; B b = 2;          | oneof o { A a = 1; B b = 2; }   | M.o | ok
-            oneof o { A a=1; } B b=2;  | oneof o { A a = 1; B b = 2; }   | M.o | M.b
+            oneof o { A a=1; } B b=2;  | oneof o { A a = 1; B b = 2; }   | M.o | ok
+            oneof o { A a=1; B b=2; }  | oneof o { A a = 1; } B b = 2;   | ok  | M.o
             """)
     void proto3(String old, String current, String backward, String forward) throws Exception {
         assertVerdicts(message(PROTO3, old), message(PROTO3, current), backward, forward);
@@ -110,6 +111,21 @@ class ProtobufCompatibilityTest {
                 parse(text, new Dependency("d.proto", PROTO3 + "message Used { bytes a = 1; }")),
                 "Used.a",
                 "Used.a");
+    }
+
+    @Test
+    void anImportedMessageMayMoveToAnotherPackageWithItsFields() throws Exception {
+        ParsedSchema old = withMoney("shop", "int64");
+
+        assertVerdicts(old, withMoney("common", "int64"), "ok", "ok");
+        assertVerdicts(old, withMoney("common", "string"), "common.Money.cents", "common.Money.cents");
+    }
+
+    private static ParsedSchema withMoney(String packageName, String type) throws InvalidSchemaException {
+        return parse(
+                PROTO3 + "import 'd.proto'; message M { " + packageName + ".Money total = 1; }",
+                new Dependency(
+                        "d.proto", PROTO3 + "package " + packageName + "; message Money { " + type + " cents = 1; }"));
     }
 
     @Test

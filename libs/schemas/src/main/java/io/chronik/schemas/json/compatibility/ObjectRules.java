@@ -136,6 +136,10 @@ final class ObjectRules {
                 pattern -> declarers.stream()
                         .noneMatch(declarer -> declarer.map("patternProperties").containsKey(pattern)),
                 at.child(keyword));
+        if (!result.isCompatible() && comparison.isLenient() && !isWrittenClosed()) {
+            findings.warning(at.child(keyword), "{reader} rejects undeclared properties that {writer} allows");
+            return;
+        }
         if (result.isCompatible() || !rest.kinds().isEmpty()) {
             findings.addAll(result);
             return;
@@ -145,6 +149,13 @@ final class ObjectRules {
                 "the object in {reader} is closed, but {writer} allows further properties",
                 "Keep " + keyword + " and patternProperties as in the old schema",
                 "Keep \"" + keyword + "\": false, and add no patternProperties");
+    }
+
+    private boolean isWrittenClosed() {
+        return written.parts().stream()
+                .anyMatch(part -> lookup.rest(part, lookup.declarers(part, Subschema::inPlace))
+                        .kinds()
+                        .isEmpty());
     }
 
     /// Checks the properties that the writer does not name. One part that constrains them enough is sufficient.

@@ -20,8 +20,8 @@ import java.util.Optional;
 /// Decides whether a reader schema accepts every value of a writer schema.
 ///
 /// It looks for a proof, keyword by keyword, and reports a problem where it finds none. It may therefore reject a
-/// harmless rewrite. It accepts three changes without proof, each with a warning: a newly required property with a
-/// default, `oneOf` branches that may overlap, and, if lenient, a property that is added to an open object.
+/// harmless rewrite. It accepts some changes without proof, each with a warning: a newly required property with a
+/// default, `oneOf` branches that may overlap, and, if lenient, an open object that gains a property or is closed.
 public final class SchemaComparison {
     private record Question(Subschema reader, ValueSet written) {}
 
