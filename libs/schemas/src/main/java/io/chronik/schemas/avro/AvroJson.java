@@ -13,11 +13,12 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.schemas.ExactNumberParser;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.SchemaLimits;
@@ -26,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /// Reads and writes the JSON of schemas and of payloads, within the limits.
 final class AvroJson {
@@ -42,13 +44,13 @@ final class AvroJson {
     private static final ObjectReader SCHEMAS = MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS);
     private static final ObjectReader PAYLOADS = MAPPER.reader()
             .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
 
     private AvroJson() {}
 
     static JsonNode readSchema(String text) throws InvalidSchemaException {
         try {
-            return read(SCHEMAS, text);
+            return read(SCHEMAS, text, UnaryOperator.identity());
         } catch (SyntaxError e) {
             throw new InvalidSchemaException(e.getMessage() + e.detail);
         }
@@ -56,7 +58,7 @@ final class AvroJson {
 
     static JsonNode readPayload(String text) throws InvalidPayloadException {
         try {
-            return read(PAYLOADS, text);
+            return read(PAYLOADS, text, ExactNumberParser::new);
         } catch (SyntaxError e) {
             throw new InvalidPayloadException(String.valueOf(e.getMessage()));
         }
@@ -94,8 +96,9 @@ final class AvroJson {
         }
     }
 
-    private static JsonNode read(ObjectReader reader, String text) throws SyntaxError {
-        try (JsonParser parser = reader.createParser(text)) {
+    private static JsonNode read(ObjectReader reader, String text, UnaryOperator<JsonParser> numbers)
+            throws SyntaxError {
+        try (JsonParser parser = numbers.apply(reader.createParser(text))) {
             try {
                 JsonNode json = reader.readTree(parser);
                 if (json == null) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ final class JsonScalars {
             case DOUBLE -> out.writeLittleEndian(Double.doubleToLongBits(real(type, value)), Double.BYTES);
             case STRING -> {
                 expect(value.isTextual(), type, value);
+                if (!isDefault && type.schema().getLogicalType() instanceof LogicalTypes.Uuid) {
+                    UuidForm.require(value.asText());
+                }
                 out.writeWithLength(utf8(value.asText()));
             }
             case ENUM -> out.writeLong(ordinal(type, value));
@@ -92,7 +96,9 @@ final class JsonScalars {
         expect(value.isNumber(), type, value);
         double number = type.kind() == Schema.Type.FLOAT ? value.floatValue() : value.doubleValue();
         // Avro turns the default "Infinity" into a double, whereas numbers in payloads are read as exact decimals.
-        if (Double.isInfinite(number) && !value.isDouble()) {
+        boolean underflows =
+                number == 0 && value.isBigDecimal() && value.decimalValue().signum() != 0;
+        if (underflows || (Double.isInfinite(number) && !value.isDouble())) {
             throw outOfRange(type);
         }
         return number;
@@ -114,20 +120,17 @@ final class JsonScalars {
         }
         expect(value.isTextual(), type, value);
         String text = value.asText();
-        if (form instanceof UuidForm uuid && UuidForm.matches(text)) {
-            return uuid.encode(text);
+        if (form instanceof DecimalForm decimal) {
+            return decimal.encodeBytes(text);
         }
+        return form instanceof UuidForm uuid ? uuid.encode(text) : latin1(text);
+    }
+
+    static byte[] latin1(String text) throws Mismatch {
         if (text.chars().anyMatch(c -> c > 0xff)) {
             throw new Mismatch("bytes are written as a string of the characters U+0000 to U+00FF, one for each byte");
         }
-        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        // A mistyped number, such as "12,50", must not pass as the bytes of a much larger one.
-        if (form instanceof DecimalForm decimal
-                && DecimalForm.isPrintable(bytes)
-                && decimal.decode(bytes).precision() > decimal.precision()) {
-            throw new Mismatch("expected a number with at most " + decimal.precision() + " digits");
-        }
-        return bytes;
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private static void writeFixed(
@@ -145,14 +148,11 @@ final class JsonScalars {
         } else if (bytes.length == sizeBytes) {
             out.write(bytes);
         } else {
-            throw new Mismatch(
-                    form instanceof UuidForm
-                            ? "expected a UUID such as 123e4567-e89b-12d3-a456-426614174000"
-                            : "expected " + sizeBytes + " bytes, found " + bytes.length);
+            throw new Mismatch("expected " + sizeBytes + " bytes, found " + bytes.length);
         }
     }
 
-    private static Mismatch outOfRange(AvroType type) {
+    static Mismatch outOfRange(AvroType type) {
         return new Mismatch("the value is out of the range of " + type.kind().getName());
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import io.chronik.schemas.connect.ConnectType;
 import java.util.Map;
 
 /// Encodes JSON: what [AvroToJson] writes, Avro's own JSON encoding, or a mix of the two. A field that is left out
@@ -42,6 +43,11 @@ final class JsonToAvro {
 
     private void write(AvroType type, JsonNode value, int depth) throws Mismatch {
         spend(value.isTextual() ? 1 + value.asText().length() / CHARS_PER_STEP : 1);
+        ConnectType connect = inDefault ? null : ConnectValues.typeFor(type, value);
+        if (connect != null) {
+            ConnectValues.write(connect, type, value, out);
+            return;
+        }
         switch (type.kind()) {
             case RECORD -> writeRecord(type, value, Mismatch.descend(depth));
             case ARRAY -> writeArray(type, value, Mismatch.descend(depth));

@@ -1,10 +1,10 @@
 package io.chronik.schemas.avro;
 
+import io.chronik.schemas.TimeText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -17,13 +17,17 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
     enum Kind {
         DATE("a date such as 2026-01-31"),
         TIME("a time such as 13:45:00"),
-        TIMESTAMP("a timestamp such as 2026-01-31T13:45:00Z"),
+        TIMESTAMP("a timestamp with a time zone, such as 2026-01-31T13:45:00Z"),
         LOCAL_TIMESTAMP("a timestamp without a time zone, such as 2026-01-31T13:45:00");
 
         private final String example;
 
         Kind(String example) {
             this.example = example;
+        }
+
+        Mismatch expected() {
+            return new Mismatch("expected " + example);
         }
     }
 
@@ -65,11 +69,11 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
             return switch (kind) {
                 case DATE -> LocalDate.parse(text).toEpochDay();
                 case TIME -> units(LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC));
-                case TIMESTAMP -> units(Instant.parse(text));
-                case LOCAL_TIMESTAMP -> units(LocalDateTime.parse(text).toInstant(ZoneOffset.UTC));
+                case TIMESTAMP -> units(TimeText.timestamp(text).toInstant());
+                case LOCAL_TIMESTAMP -> units(TimeText.localTimestamp(text).toInstant(ZoneOffset.UTC));
             };
         } catch (DateTimeException e) {
-            throw new Mismatch("expected " + kind.example + ", or a whole number");
+            throw kind.expected();
         } catch (ArithmeticException e) {
             throw new Mismatch("the time is out of range, or has more than " + fractionDigits + " fractional digits");
         }

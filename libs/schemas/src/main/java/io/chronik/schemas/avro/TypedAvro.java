@@ -82,7 +82,7 @@ final class TypedAvro {
         return writer.logicalForm() != null ? writer.logicalForm() : latest.logicalForm();
     }
 
-    private static @Nullable ConnectType connect(AvroType writer, AvroType latest) {
+    static @Nullable ConnectType connect(AvroType writer, AvroType latest) {
         ConnectType now = latest.logicalForm() == null ? connect(latest.schema()) : null;
         ConnectType then = connect(writer.schema());
         ConnectType type = now != null && then != null ? then : now;

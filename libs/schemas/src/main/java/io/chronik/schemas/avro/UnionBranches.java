@@ -37,7 +37,8 @@ final class UnionBranches {
             if (key != null && (key.equals(schema.getFullName()) || isSimpleName(key, schema, union))) {
                 candidates.add(new Candidate(i, value.get(key), Fit.NAMED));
             }
-            Fit fit = fit(branch, value);
+            boolean isConnect = !isDefault && ConnectValues.typeFor(branch, value) != null;
+            Fit fit = isConnect ? Fit.CONVERTED : fit(branch, value);
             if (fit != Fit.NONE) {
                 candidates.add(new Candidate(i, value, fit));
             }

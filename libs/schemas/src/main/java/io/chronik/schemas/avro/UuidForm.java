@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
 record UuidForm() implements LogicalForm {
     private static final Pattern TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    static boolean matches(String text) {
-        return TEXT.matcher(text).matches();
+    static void require(String text) throws Mismatch {
+        if (!TEXT.matcher(text).matches()) {
+            throw new Mismatch("expected a UUID such as 123e4567-e89b-12d3-a456-426614174000");
+        }
     }
 
     String decode(byte[] bytes) {
@@ -18,7 +20,13 @@ record UuidForm() implements LogicalForm {
         return new UUID(buffer.getLong(), buffer.getLong()).toString();
     }
 
-    byte[] encode(String text) {
+    /// Also takes the 16 bytes of Avro's own JSON encoding, unless they read as text.
+    byte[] encode(String text) throws Mismatch {
+        if (text.length() == 16
+                && text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
+            return JsonScalars.latin1(text);
+        }
+        require(text);
         return HexFormat.of().parseHex(text.replace("-", ""));
     }
 }

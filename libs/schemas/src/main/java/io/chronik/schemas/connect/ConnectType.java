@@ -81,6 +81,16 @@ public sealed interface ConnectType {
         private static final long MINUS_INFINITE_DATE = -2_147_472_691;
         private static final long SECONDS_PER_DAY = 86_400;
 
+        /// The count of a text that [#decode] writes and that `java.time` cannot read, or null for another text.
+        public @Nullable Long special(String text) {
+            boolean isDate = dataType == Scalar.DATE;
+            if (dataType == Scalar.TIME)
+                return text.equals("24:00:00") ? SECONDS_PER_DAY * Math.powExact(10L, fractionDigits) : null;
+            if (text.equals("infinity")) return isDate ? INFINITE_DATE : INFINITY;
+            if (text.equals("-infinity")) return isDate ? MINUS_INFINITE_DATE : MINUS_INFINITY;
+            return null;
+        }
+
         /// ISO 8601, or null for a number that is no such time.
         public @Nullable String decode(long count) {
             if (dataType == Scalar.DATE) {

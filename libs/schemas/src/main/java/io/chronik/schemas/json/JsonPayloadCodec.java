@@ -1,6 +1,8 @@
 package io.chronik.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.base.Lazy;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.SchemaLimits;
@@ -22,10 +24,12 @@ import java.util.Optional;
 final class JsonPayloadCodec implements PayloadCodec {
     private final Subschema root;
     private final GraphValidator validator;
+    private final Lazy<DataType> type;
 
     JsonPayloadCodec(SchemaGraph graph) {
         this.root = graph.root();
         this.validator = GraphValidator.forRoot(graph);
+        this.type = new Lazy<>(() -> JsonDataTypes.of(graph.root()));
     }
 
     @Override
@@ -43,8 +47,9 @@ final class JsonPayloadCodec implements PayloadCodec {
 
     @Override
     public byte[] fromJson(String json) throws InvalidPayloadException {
-        validate(json);
-        return JsonText.compact(json).getBytes(StandardCharsets.UTF_8);
+        String checked = TimeFormats.apply(type.get(), json, read(json, DuplicateNames.REJECT));
+        validate(checked);
+        return JsonText.compact(checked).getBytes(StandardCharsets.UTF_8);
     }
 
     /// A property that occurs twice is rejected, because consumers differ in which value they take.

@@ -110,6 +110,12 @@ class JsonSchemasTest {
         ^\\\\ud83d\\\\ude00$        ; 😀    ; x
         ^(?<year>\\\\d{4})[^]$      ; 2024x ; 2024
         ^[[a]\\\\/$                 ; [/    ; b/
+        ^\\\\p{Letter}{2,}$         ; éa    ; a1
+        ^[\\\\p{gc=Decimal_Number}x]$ ; ٣   ; y
+        ^\\\\p{Alphabetic}+$        ; é     ; 1
+        ^.{2,5000}$                 ; ab    ; a
+        (?<!-)\\\\d$                ; a1    ; a-1
+        ^0*(?:\\\\d{0,2}|(?=[\\\\d.]{1,5}0*$)\\\\d*\\\\.\\\\d{0,2})$ ; 19.99 ; 199.99
         (?i)^abc$                   ; ABC   ; abd
         """)
     void patternsFollowEcmaScript(String pattern, String matching, String other) throws Exception {
@@ -185,6 +191,29 @@ class JsonSchemasTest {
         assertThatThrownBy(() -> codec.fromJson("{}")).isInstanceOf(InvalidPayloadException.class);
         assertThatThrownBy(() -> codec.toJson(ByteBuffer.wrap(new byte[] {'"', (byte) 0xC3, '"'})))
                 .hasMessage("byte 1: the JSON is not valid UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'at':'2024-03-04 10:00:00.5+00'}           | {'at':'2024-03-04T10:00:00.5Z'}
+        {'at':'2016-12-31T23:59:60.1234567891Z'}    | {'at':'2016-12-31T23:59:60.1234567891Z'}
+        {'at':null,'free':'soon','other':'x'}       | {'at':null,'free':'soon','other':'x'}
+        {'at':'2024-03-04 10:00:00'}                | $.at: must be a timestamp with a time zone
+        {'at':'2024-02-30T10:00:00Z'}               | $.at: must be a timestamp
+        {'days':['2024-03-04','04.03.2024']}        | $.days[1]: must be a date
+        """)
+    void newRecordsHaveValidDatesAndTimestamps(String value, String expected) throws Exception {
+        PayloadCodec codec = parse("{'properties':{'at':{'type':['string','null'],'format':'date-time'},"
+                        + "'days':{'type':'array','items':{'type':'string','format':'date'}},"
+                        + "'free':{'anyOf':[{'type':'string','format':'date'},{'minLength':1}]}}}")
+                .codec(List.of());
+
+        if (expected.startsWith("$"))
+            assertThatThrownBy(() -> codec.fromJson(json(value))).hasMessageStartingWith(expected);
+        else
+            assertThat(codec.fromJson(json(value)))
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo(json(expected));
     }
 
     private static ParsedSchema imported(String text) throws InvalidSchemaException {

@@ -144,7 +144,6 @@ class ProtobufPayloadTest {
             {"i32":2147483648}              | M.i32: expected a signed 32-bit integer
             {"i32":1.5}                     | M.i32: expected a signed 32-bit integer
             {"i64":"1e999999999"}           | M.i64: expected a signed 64-bit integer
-            {"i64":9007199254740993.0}      | M.i64: write an integer of this size
             {"u32":-1}                      | M.u32: expected an unsigned 32-bit integer
             {"single":1e39}                 | M.single: the number is too large
             {"e":"secret"}                  | M.e: expected a constant of E, such as ZERO, ONE, MINUS

@@ -9,13 +9,18 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Value;
 import io.chronik.base.JsonFactories;
+import io.chronik.schemas.ExactNumberParser;
 import io.chronik.schemas.protobuf.payload.WellKnownStrings.SecondsAndNanos;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,20 +34,23 @@ record JsonEncoder(MessageLayouts layouts) {
 
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactories.create())
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
     byte[] encode(MessageLayout layout, String json) throws Mismatch {
-        try {
-            JsonNode tree = JSON.readTree(json);
-            if (tree.isMissingNode()) throw new Mismatch("the JSON is empty");
+        try (JsonParser parser = new ExactNumberParser(JSON.createParser(json))) {
+            JsonNode tree = JSON.readTree(parser);
+            if (tree == null) throw new Mismatch("the JSON is empty");
             return message(layout, tree, 0);
-        } catch (StreamConstraintsException e) {
+        } catch (StreamConstraintsException | NumberFormatException e) {
             throw new Mismatch("the JSON is nested too deeply, or has a name or number that is too long");
         } catch (JsonProcessingException e) {
             // Jackson's message quotes the input.
             JsonLocation at = e.getLocation();
             String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
             throw new Mismatch("the JSON is malformed or repeats a name" + place);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -51,7 +59,10 @@ record JsonEncoder(MessageLayouts layouts) {
         var out = new WireWriter();
         WellKnownType type = WellKnownType.of(layout);
         switch (type) {
-            case NONE -> members(layout, object(json), out, depth);
+            case NONE -> {
+                if (!json.isObject() && WellKnownType.isDecimal(layout)) decimal(layout, json, out);
+                else members(layout, object(json), out, depth);
+            }
             case SINGLE_FIELD -> field(layout.field(1), json, out, depth);
             case VALUE -> field(layout.field(valueKind(json)), json, out, depth);
             case ANY -> any(layout, object(json), out, depth);
@@ -154,6 +165,12 @@ record JsonEncoder(MessageLayouts layouts) {
                 : WellKnownStrings.parseDuration(text);
         if (time.seconds() != 0) out.numberField(layout.field(1), time.seconds());
         if (time.nanos() != 0) out.numberField(layout.field(2), time.nanos());
+    }
+
+    private static void decimal(MessageLayout layout, JsonNode json, WireWriter out) throws Mismatch {
+        BigDecimal number = JsonScalars.decimal(json);
+        out.contentField(layout.field(1), number.unscaledValue().toByteArray());
+        if (number.scale() != 0) out.numberField(layout.field(3), number.scale());
     }
 
     private static int valueKind(JsonNode json) {

@@ -16,9 +16,6 @@ final class JsonScalars {
     /// Bounded, so that no number is expensive to convert.
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,400}(\\.\\d{1,400})?([eE][+-]?\\d{1,3})?");
 
-    /// From here on, a number with a fraction or an exponent has been rounded by the JSON parser.
-    private static final double FIRST_INEXACT_INTEGER = 0x1p53;
-
     private JsonScalars() {}
 
     /// The bits that are written for a field of any numeric, boolean or enum type.
@@ -41,6 +38,11 @@ final class JsonScalars {
     static String string(JsonNode json) throws Mismatch {
         if (!json.isTextual()) throw new Mismatch("expected a string");
         return json.textValue();
+    }
+
+    static BigDecimal decimal(JsonNode json) throws Mismatch {
+        if (!NUMBER.matcher(json.asText()).matches()) throw new Mismatch("expected a number such as 1234.5");
+        return new BigDecimal(json.asText());
     }
 
     static byte[] utf8(JsonNode json) throws Mismatch {
@@ -69,9 +71,6 @@ final class JsonScalars {
     }
 
     private static long integer(JsonNode json, int width, boolean signed) throws Mismatch {
-        if (json.isFloatingPointNumber() && Math.abs(json.doubleValue()) >= FIRST_INEXACT_INTEGER) {
-            throw new Mismatch("write an integer of this size without a fraction or an exponent");
-        }
         if (NUMBER.matcher(json.asText()).matches()) {
             BigDecimal number = new BigDecimal(json.asText()).stripTrailingZeros();
             BigInteger value = number.toBigInteger();
@@ -91,13 +90,21 @@ final class JsonScalars {
         if (Double.isInfinite(value)) {
             throw new Mismatch("the number is too large for a " + (single ? "float" : "double"));
         }
+        if (value == 0 && new BigDecimal(text).signum() != 0) {
+            throw new Mismatch("the number is too close to zero for a " + (single ? "float" : "double"));
+        }
         return value;
     }
 
     private static long constant(FieldLayout field, JsonNode json) throws Mismatch {
         if (json.isNull() && WellKnownType.isNullValue(field)) return 0;
-        if (json.isNumber()) return integer(json, Integer.SIZE, true);
         EnumDescriptor type = field.descriptor.getEnumType();
+        if (json.isNumber() || NUMBER.matcher(json.asText()).matches()) {
+            long number = integer(json, Integer.SIZE, true);
+            // Readers of a closed enum would take an unknown number for an absent field.
+            boolean isClosed = field.descriptor.legacyEnumFieldTreatedAsClosed();
+            if (!isClosed || type.findValueByNumber((int) number) != null) return number;
+        }
         EnumValueDescriptor constant = json.isTextual() ? type.findValueByName(json.textValue()) : null;
         if (constant != null) return constant.getNumber();
         String examples = type.getValues().stream()

@@ -1,9 +1,9 @@
 package io.chronik.schemas.protobuf.payload;
 
+import io.chronik.schemas.TimeText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ final class WellKnownStrings {
     static SecondsAndNanos parseTimestamp(String text) throws Mismatch {
         Instant instant;
         try {
-            instant = OffsetDateTime.parse(text).toInstant();
+            instant = TimeText.timestamp(text).toInstant();
         } catch (DateTimeException e) {
             throw new Mismatch("expected a timestamp such as \"2026-01-31T12:00:00Z\"");
         }
