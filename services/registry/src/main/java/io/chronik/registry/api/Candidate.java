@@ -98,7 +98,7 @@ final class Candidate {
 
     /// Rejects what is tolerated in stored schemas, but not in new ones.
     void requireRegistrable() {
-        if (flaw != null) throw Rejection.invalidSchema(flaw);
+        if (flaw != null && exchange.config(subject).validatesNewSchemas()) throw Rejection.invalidSchema(flaw);
         for (SchemaReference reference : content.references()) {
             SubjectVersion target = SubjectVersion.of(reference, subject.context());
             if (exchange.state().version(target).filter(Version::deleted).isPresent()) {

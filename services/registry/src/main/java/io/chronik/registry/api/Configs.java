@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 final class Configs {
     /// A request and its response call the level `compatibility`; a read calls it `compatibilityLevel`.
     private static final String LEVEL_IN_UPDATES = "compatibility";
+
+    private static final Set<String> ALWAYS_OFF = Set.of("validateFields", "validateRules");
 
     private enum Policy {
         STRICT,
@@ -93,9 +96,11 @@ final class Configs {
                 .findFirst();
     }
 
-    /// Clients send settings that this registry lacks, such as `validateFields`. Only one that is off can be honoured.
+    /// Clients send settings that this registry lacks. What `false` means is only known for some of them.
     private static void requireUnset(String field, JsonNode value) {
-        boolean isOff = value.isNull() || (value.isBoolean() && !value.asBoolean()) || "".equals(value.textValue());
+        boolean isOff = value.isNull()
+                || "".equals(value.textValue())
+                || (ALWAYS_OFF.contains(field) && value.asText().equals("false"));
         if (isOff) return;
         throw ErrorCode.UNPROCESSABLE.because("The setting '" + field + "' is not supported. The settings are "
                 + Stream.of(ConfigKey.values())
@@ -111,7 +116,7 @@ final class Configs {
                         .name();
             case COMPATIBILITY_POLICY ->
                 body.constant(field, Policy.class, ErrorCode.INVALID_LEVEL).name();
-            case NORMALIZE -> Boolean.toString(body.bool(field));
+            case NORMALIZE, VALIDATE_NEW_SCHEMAS -> Boolean.toString(body.bool(field));
             case COMPATIBILITY_GROUP, ALIAS -> body.string(field);
             case DEFAULT_METADATA, OVERRIDE_METADATA -> body.metadata(field).orElse("");
             case DEFAULT_RULE_SET, OVERRIDE_RULE_SET -> body.ruleSet(field).orElse("");
@@ -143,7 +148,7 @@ final class Configs {
             switch (key) {
                 case COMPATIBILITY_LEVEL -> json.put(levelField, value);
                 case COMPATIBILITY_POLICY, COMPATIBILITY_GROUP, ALIAS -> json.put(key.field(), value);
-                case NORMALIZE -> json.put(key.field(), Boolean.parseBoolean(value));
+                case NORMALIZE, VALIDATE_NEW_SCHEMAS -> json.put(key.field(), Boolean.parseBoolean(value));
                 case DEFAULT_METADATA, OVERRIDE_METADATA, DEFAULT_RULE_SET, OVERRIDE_RULE_SET ->
                     SchemaJson.putStored(json, key.field(), value);
             }

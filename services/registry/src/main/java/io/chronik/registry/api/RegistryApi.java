@@ -39,6 +39,7 @@ public final class RegistryApi {
             RegistryCall call = Routes.match(request).orElseThrow(() -> Routes.unmatched(request));
             Exchange exchange = new Exchange(request, call, state, defaults, schemas, permissions, nowMs);
             authorize(exchange);
+            QueryParameters.check(request, call.route());
             return decide(exchange);
         } catch (Rejection rejection) {
             return Decision.reply(rejection.response());

@@ -38,7 +38,7 @@ public enum Route {
             "List the versions that have a schema"),
     SCHEMA_BY_GUID("GET /schemas/guids/{guid}?format", Scope.FILTERED, Access.READ, "Get a schema by its GUID"),
     IDS_BY_GUID(
-            "GET /schemas/guids/{guid}/ids",
+            "GET /schemas/guids/{guid}/ids?offset&limit",
             Scope.FILTERED,
             Access.DESCRIBE,
             "List the ids of a schema in all contexts"),

@@ -101,9 +101,9 @@ final class SchemaReads {
 
     static Decision idsByGuid(Exchange exchange) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        for (Schema schema : findByGuid(exchange)) {
-            json.addObject().put("context", schema.context()).put("id", schema.id());
-        }
+        exchange.page(findByGuid(exchange).stream())
+                .forEachOrdered(schema ->
+                        json.addObject().put("context", schema.context()).put("id", schema.id()));
         return Decision.reply(json);
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Numbers are big-endian, and a GUID has 16 bytes. Everything else is a string: a length int32, then UTF-8. A key has
 /// no format number, because compaction compares its bytes: another layout needs another first byte.
+///
+/// A node cannot read a config key that it does not know, but it takes the last value of a key that is repeated. So an
+/// optional key is stored as `ALIAS | NUL name = value`, followed by `ALIAS | ""`, and nodes without it skip it.
 public final class ChangeCodec {
     private static final byte FORMAT = 1;
 
@@ -32,6 +36,9 @@ public final class ChangeCodec {
     private static final byte CONFIG = 3;
     private static final byte MODE = 4;
     private static final byte LAST_ID = 5;
+
+    private static final Set<ConfigKey> OPTIONAL_KEYS = Set.of(ConfigKey.VALIDATE_NEW_SCHEMAS);
+    private static final String OPTIONAL_MARK = "\0";
 
     private ChangeCodec() {}
 
@@ -123,8 +130,17 @@ public final class ChangeCodec {
     }
 
     private static byte[] encode(Config config) {
-        FieldWriter out = value().int32(config.values().size());
-        config.values().forEach((key, value) -> out.string(key.name()).string(value));
+        List<Map.Entry<ConfigKey, String>> entries = new ArrayList<>();
+        config.values().forEach((key, value) -> {
+            if (OPTIONAL_KEYS.contains(key)) {
+                entries.addFirst(Map.entry(ConfigKey.ALIAS, ""));
+                entries.addFirst(Map.entry(ConfigKey.ALIAS, OPTIONAL_MARK + key.name() + "=" + value));
+            } else {
+                entries.add(Map.entry(key, value));
+            }
+        });
+        FieldWriter out = value().int32(entries.size());
+        entries.forEach(entry -> out.string(entry.getKey().name()).string(entry.getValue()));
         return out.toBytes();
     }
 
@@ -158,7 +174,14 @@ public final class ChangeCodec {
     private static Config config(FieldReader in) {
         Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
         for (int left = in.int32(); left > 0; left--) {
-            values.put(constant(ConfigKey.class, in.string()), in.string());
+            ConfigKey key = constant(ConfigKey.class, in.string());
+            String value = in.string();
+            values.put(key, value);
+            for (ConfigKey optional : OPTIONAL_KEYS) {
+                String prefix = OPTIONAL_MARK + optional.name() + "=";
+                if (key == ConfigKey.ALIAS && value.startsWith(prefix))
+                    values.put(optional, value.substring(prefix.length()));
+            }
         }
         return new Config(values);
     }

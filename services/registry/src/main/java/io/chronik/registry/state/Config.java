@@ -44,6 +44,10 @@ public record Config(Map<ConfigKey, String> values) {
         return get(ConfigKey.COMPATIBILITY_POLICY).equals("LENIENT");
     }
 
+    public boolean validatesNewSchemas() {
+        return !get(ConfigKey.VALIDATE_NEW_SCHEMAS).equals("false");
+    }
+
     public boolean normalizes() {
         return Boolean.parseBoolean(get(ConfigKey.NORMALIZE));
     }

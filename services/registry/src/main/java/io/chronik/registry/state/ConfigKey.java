@@ -13,7 +13,9 @@ public enum ConfigKey {
     DEFAULT_METADATA("defaultMetadata"),
     OVERRIDE_METADATA("overrideMetadata"),
     DEFAULT_RULE_SET("defaultRuleSet"),
-    OVERRIDE_RULE_SET("overrideRuleSet");
+    OVERRIDE_RULE_SET("overrideRuleSet"),
+    /// `false` lets a new schema have the flaws that an imported one may have.
+    VALIDATE_NEW_SCHEMAS("validateNewSchemas");
 
     private final String field;
 

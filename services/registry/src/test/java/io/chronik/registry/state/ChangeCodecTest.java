@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,24 @@ class ChangeCodecTest {
                 .isEqualTo(SAMPLES);
         assertThat(SAMPLES.stream().map(change -> toHex(ChangeCodec.encode(change))))
                 .isEqualTo(stored);
+    }
+
+    @Test
+    void anOptionalConfigKeyIsStoredSoThatNodesWithoutItSkipIt() {
+        // Given
+        Change change = new Change.SetConfig(
+                SUBJECT, new Config(Map.of(ConfigKey.VALIDATE_NEW_SCHEMAS, "false", ConfigKey.ALIAS, "other")));
+
+        // When
+        LogRecord record = ChangeCodec.encode(change);
+
+        // Then
+        assertThat(ChangeCodec.decode(record)).isEqualTo(change);
+        FieldReader in = new FieldReader(Objects.requireNonNull(record.value()));
+        assertThat(in.int8()).isEqualTo((byte) 1);
+        List<String> entries = new ArrayList<>();
+        for (int left = in.int32(); left > 0; left--) entries.add(in.string() + ":" + in.string());
+        assertThat(entries).containsExactly("ALIAS:\0VALIDATE_NEW_SCHEMAS=false", "ALIAS:", "ALIAS:other");
     }
 
     @Test
@@ -100,7 +119,8 @@ class ChangeCodecTest {
                 new Change.SetVersion(SUBJECT, 7, null),
                 new Change.SetConfig(
                         SubjectName.GLOBAL,
-                        new Config(Stream.of(ConfigKey.values()).collect(Collectors.toMap(key -> key, key -> "v")))),
+                        new Config(EnumSet.range(ConfigKey.COMPATIBILITY_LEVEL, ConfigKey.OVERRIDE_RULE_SET).stream()
+                                .collect(Collectors.toMap(key -> key, key -> "v")))),
                 new Change.SetConfig(SUBJECT, Config.EMPTY),
                 new Change.SetMode(SUBJECT, null)));
         for (Mode mode : Mode.values()) changes.add(new Change.SetMode(SubjectName.GLOBAL, mode));

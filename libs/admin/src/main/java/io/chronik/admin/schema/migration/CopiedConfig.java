@@ -14,8 +14,13 @@ import org.jspecify.annotations.Nullable;
 record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
     private static final String LEVEL = "compatibilityLevel";
     private static final Set<String> STRINGS = Set.of(LEVEL, "compatibilityPolicy", "compatibilityGroup", "alias");
-    private static final Set<String> OTHER_JSON =
-            Set.of("normalize", "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
+    private static final Set<String> OTHER_JSON = Set.of(
+            "normalize",
+            "validateNewSchemas",
+            "defaultMetadata",
+            "overrideMetadata",
+            "defaultRuleSet",
+            "overrideRuleSet");
 
     /// @param json a response to `GET /config`, or null if there is no config
     static CopiedConfig of(@Nullable String json) {
