@@ -24,6 +24,10 @@ record LineEncoder(@Nullable RecordEncoder keys, @Nullable RecordEncoder values)
                 encode(values, value, "line " + lineNumber + ": the value ")));
     }
 
+    byte @Nullable [] encodeKey(String key) {
+        return encode(keys, key.getBytes(UTF_8), "the key ");
+    }
+
     private static byte @Nullable [] encode(@Nullable RecordEncoder encoder, byte @Nullable [] json, String place) {
         if (encoder == null || json == null) return json;
         try {

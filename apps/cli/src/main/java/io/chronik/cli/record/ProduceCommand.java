@@ -3,6 +3,8 @@ package io.chronik.cli.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.load.InputFile;
+import io.chronik.admin.load.RecordSource;
 import io.chronik.cli.client.ConnectedCommand;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.Terminal;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /// `chronik produce`.
 @Command(
         name = "produce",
-        description = "Produce each line of standard input as a record.",
+        description = "Produce each line of standard input, or each row of a CSV file, as a record.",
         footer = {
             "",
             "Byte-order marks and Windows line endings are removed, and UTF-16 is converted to UTF-8.",
@@ -44,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "  chronik produce logs -H host=web1 -z zstd -q < access.log",
             "  echo remind | chronik produce jobs --delay 10m         due for share groups in ten minutes",
             "  echo '{\"id\":1}' | chronik produce orders --schema      encode with the subject orders-value",
+            "  chronik produce sales --csv -f sales.csv --key-column id -q",
             "",
             "Exits with 1 if any record was not acknowledged.",
         })
@@ -132,11 +135,12 @@ public final class ProduceCommand extends ConnectedCommand {
     @Mixin
     private final EncodingOptions encoding = new EncodingOptions();
 
+    @Mixin
+    private final FormatOptions format = new FormatOptions();
+
     @Override
     public Integer call() {
-        if (encoding.encodesKeys() && key == null && keyDelimiter.isEmpty()) {
-            throw usage("a key schema needs keys; pass -K or -k");
-        }
+        checkOptions();
         Supplier<List<Header>> parsedHeaders = headersOfRecord();
         ProduceReport report = new ProduceReport(output, quiet);
         Failure stopped = null;
@@ -144,9 +148,17 @@ public final class ProduceCommand extends ConnectedCommand {
         try (InputStream in = open();
                 Producer<byte[], byte[]> producer = new KafkaProducer<>(properties())) {
             LineEncoder encoder = encoding.encoder(topic, connection::clientProperties);
-            RecordReader reader = new RecordReader(in, syntax());
-            stopped = sendAll(producer, reader, encoder, parsedHeaders, report);
-            firstNonUtf8Line = reader.firstLineOfNoText();
+            if (format.readsWholeInput()) {
+                try (InputFile input = format.read(in)) {
+                    stopped = sendAll(producer, checkedRecords(input, encoder), parsedHeaders, report);
+                } catch (Failure invalid) {
+                    stopped = invalid;
+                }
+            } else {
+                RecordReader reader = new RecordReader(in, syntax());
+                stopped = sendAll(producer, () -> nextLine(reader, encoder), parsedHeaders, report);
+                firstNonUtf8Line = reader.firstLineOfNoText();
+            }
         } catch (IOException e) {
             throw new Failure("cannot read " + e.getMessage(), e);
         }
@@ -160,7 +172,8 @@ public final class ProduceCommand extends ConnectedCommand {
         }
         if (stopped != null) {
             throw new Failure(
-                    (file == null ? "" : file + ", ") + stopped.getMessage() + " (records produced before it: "
+                    (file == null ? "" : file + ", ") + stopped.getMessage()
+                            + (format.readsWholeInput() ? " (records produced: " : " (records produced before it: ")
                             + report.acknowledged() + ")",
                     stopped);
         }
@@ -169,6 +182,40 @@ public final class ProduceCommand extends ConnectedCommand {
                     + new ProduceErrors(connection).reason(failure.record(), failure.error()));
         });
         return 0;
+    }
+
+    private void checkOptions() {
+        format.misuse().ifPresent(reason -> {
+            throw usage(reason);
+        });
+        if (format.readsWholeInput() && (raw || tombstone || !keyDelimiter.isEmpty())) {
+            throw usage("--csv and --jsonl cannot be combined with --raw, -K or -Z");
+        }
+        if (format.hasKeyColumn() && key != null) throw usage("pass either --key-column or -k");
+        if (encoding.encodesKeys() && key == null && keyDelimiter.isEmpty() && !format.hasKeyColumn()) {
+            throw usage("a key schema needs keys; pass -K or -k");
+        }
+    }
+
+    private Optional<RecordReader.Line> nextLine(RecordReader reader, LineEncoder encoder) {
+        for (Optional<RecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
+            Optional<RecordReader.Line> record =
+                    encoder.encode(line.get(), reader.lineNumber(), !keyDelimiter.isEmpty());
+            if (record.isPresent()) return record;
+        }
+        return Optional.empty();
+    }
+
+    /// @throws Failure if any record is not valid
+    private Supplier<Optional<RecordReader.Line>> checkedRecords(InputFile input, LineEncoder encoder) {
+        byte[] fixedKey = key == null ? null : encoder.encodeKey(key);
+        List<String> notices = new ArrayList<>();
+        RecordSource records = format.records(input, encoder, notices::add);
+        records.check();
+        notices.forEach(notice -> output.err().println("chronik: " + notice));
+        RecordSource.Cursor cursor = records.open();
+        return () -> cursor.next()
+                .map(entry -> new RecordReader.Line(fixedKey == null ? entry.key() : fixedKey, entry.value()));
     }
 
     private Supplier<List<Header>> headersOfRecord() {
@@ -188,17 +235,12 @@ public final class ProduceCommand extends ConnectedCommand {
     /// that the earlier records are still completed and reported.
     private @Nullable Failure sendAll(
             Producer<byte[], byte[]> producer,
-            RecordReader reader,
-            LineEncoder encoder,
+            Supplier<Optional<RecordReader.Line>> records,
             Supplier<List<Header>> headers,
             ProduceReport report) {
         try {
-            for (Optional<RecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
-                RecordReader.Line record = encoder.encode(line.get(), reader.lineNumber(), !keyDelimiter.isEmpty())
-                        .orElse(null);
-                if (record == null) {
-                    continue;
-                }
+            for (Optional<RecordReader.Line> line = records.get(); line.isPresent(); line = records.get()) {
+                RecordReader.Line record = line.get();
                 report.onSent();
                 send(
                         producer,

@@ -1,6 +1,7 @@
 package io.chronik.cli.record;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.load.FileSignature;
 import io.chronik.host.text.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,6 +71,9 @@ final class RecordReader {
             if (!terminated && isEnd(bytes)) {
                 return Optional.empty();
             }
+            if (syntax.lines == Lines.TEXT && lineNumber == 1) {
+                requireText(bytes);
+            }
             if (!terminated && lineNumber == 1) {
                 requireLineFeeds(bytes);
             }
@@ -103,6 +107,16 @@ final class RecordReader {
 
     private boolean isEnd(byte[] bytes) {
         return bytes.length == 0 || (syntax.lines == Lines.TEXT && Arrays.equals(bytes, END_OF_DOS_TEXT));
+    }
+
+    private static void requireText(byte[] firstLine) {
+        FileSignature.binaryFormat(firstLine)
+                .or(() -> FileSignature.charset(firstLine)
+                        .filter(charset -> !charset.equals(StandardCharsets.UTF_8))
+                        .map(charset -> "in " + charset + " without a byte-order mark; save it as UTF-8"))
+                .ifPresent(format -> {
+                    throw new Failure("the input is " + format + ", or pass --raw for binary data");
+                });
     }
 
     /// Some spreadsheets still end lines with a carriage return only, which would turn the whole input into one

@@ -53,6 +53,13 @@ class RecordReaderTest {
     }
 
     @Test
+    void archivesAndUnmarkedUtf16AreNotLinesOfText() {
+        assertThatThrownBy(() -> read("\u001f\u008b\u0008x\n", VALUES)).hasMessageContaining("gzip");
+        assertThatThrownBy(() -> read("ab\n".getBytes(UTF_16LE), VALUES)).hasMessageContaining("UTF-16LE");
+        assertThat(read("PK\u0003\u0004", RAW)).hasSize(1);
+    }
+
+    @Test
     void emptyLinesBetweenRecordsWithKeysAreSkipped() {
         assertThat(read("a::1\n\nb::2\r\n  \r\n", KEYED)).containsExactly("a=1", "b=2");
     }

@@ -2,6 +2,7 @@ package io.chronik.admin.schema;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
@@ -13,11 +14,13 @@ import java.util.Optional;
 /// Encodes JSON with one version of a subject. Thread-safe.
 public final class RecordEncoder {
     private final SchemaVersion version;
+    private final ParsedSchema schema;
     private final List<Integer> messagePath;
     private final PayloadCodec codec;
 
     private RecordEncoder(SchemaVersion version, ParsedSchema schema, List<Integer> messagePath) {
         this.version = version;
+        this.schema = schema;
         this.messagePath = messagePath;
         this.codec = codec(schema, messagePath);
     }
@@ -46,6 +49,15 @@ public final class RecordEncoder {
     public byte[] encode(String json) {
         return WireFormat.withPrefix(
                 version.id(), version.definition().type(), messagePath, payload(codec, json, version.label()));
+    }
+
+    /// The type of the JSON that [#encode] takes.
+    public DataType dataType() {
+        try {
+            return schema.typedReader(messagePath, List.of()).dataType();
+        } catch (InvalidPayloadException e) {
+            throw new Failure(String.valueOf(e.getMessage()), e);
+        }
     }
 
     static PayloadCodec codec(ParsedSchema schema, List<Integer> messagePath) {

@@ -1,0 +1,105 @@
+package io.chronik.admin.load;
+
+import io.chronik.admin.Failure;
+import io.chronik.schemas.DataType;
+import io.chronik.schemas.DataType.Scalar;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// Decides the type and the decimal mark of each column, from the schema and from all rows.
+final class CsvColumns {
+    /// How an export keeps a spreadsheet from running text as a formula.
+    private static final Pattern GUARDED = Pattern.compile("'[=+\\-@]");
+
+    private final CsvTable table;
+    private final CsvSettings settings;
+    private final Consumer<String> notices;
+    private final List<ColumnSurvey> surveys;
+
+    private CsvColumns(CsvTable table, CsvSettings settings, Consumer<String> notices) {
+        this.table = table;
+        this.settings = settings;
+        this.notices = notices;
+        this.surveys = table.names().stream().map(_ -> new ColumnSurvey()).toList();
+    }
+
+    /// @param fields the schema's fields by name
+    static List<CsvColumn> of(
+            CsvTable table, CsvSettings settings, Map<String, DataType> fields, Consumer<String> notices) {
+        CsvColumns columns = new CsvColumns(table, settings, notices);
+        columns.survey();
+        return columns.decide(fields);
+    }
+
+    private void survey() {
+        CsvTable.Cursor rows = table.new Cursor();
+        boolean guarded = false;
+        for (CsvTable.Row row = rows.next(); row != null; row = rows.next()) {
+            for (int i = 0; i < surveys.size(); i++) {
+                String cell = row.cells().get(i);
+                if (cell == null) continue;
+                surveys.get(i).add(row.line(), cell);
+                if (!guarded && GUARDED.matcher(cell).lookingAt()) {
+                    guarded = true;
+                    notices.accept(CsvColumn.place(row.line(), table.names().get(i)) + ": " + CsvTable.quoted(cell)
+                            + " keeps its apostrophe; if an export added it for spreadsheets, export exact values");
+                }
+            }
+        }
+        if (rows.skippedRows() > 0) {
+            notices.accept("empty rows are skipped (" + rows.skippedRows() + "); --keep-empty-rows loads them");
+        }
+    }
+
+    private List<CsvColumn> decide(Map<String, DataType> fields) {
+        List<String> names = table.names();
+        List<CellType> types = new ArrayList<>();
+        Set<DecimalMark> inFile = EnumSet.noneOf(DecimalMark.class);
+        for (int i = 0; i < names.size(); i++) {
+            types.add(type(names.get(i), surveys.get(i), CellType.of(fields.getOrDefault(names.get(i), Scalar.ANY))));
+            if (types.get(i).isNumeric()) inFile.addAll(surveys.get(i).provenMarks());
+        }
+        List<CsvColumn> columns = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            CellType type = types.get(i);
+            DecimalMark mark = type.isNumeric() ? mark(names.get(i), type, surveys.get(i), inFile) : DecimalMark.POINT;
+            columns.add(new CsvColumn(names.get(i), type, mark));
+        }
+        return columns;
+    }
+
+    private CellType type(String name, ColumnSurvey survey, Set<CellType> allowed) {
+        if (name.isEmpty() || settings.textColumns().contains(name)) return CellType.TEXT;
+        if (allowed.size() == 1) return allowed.iterator().next();
+        CellType found = survey.type(settings.decimalMark());
+        if (found == CellType.NUMBER && allowed.contains(CellType.INTEGER)) return CellType.INTEGER;
+        if (!allowed.isEmpty() && !allowed.contains(found)) return Collections.min(allowed);
+        survey.outlier(settings.decimalMark())
+                .ifPresent(
+                        cell -> notices.accept(
+                                CsvColumn.place(cell.line(), name) + ": " + CsvTable.quoted(cell.text())
+                                        + " is not a number like the others, so the whole column is text; if it stands for no value, pass it to --null"));
+        return found;
+    }
+
+    /// `1,234` and `1.234` are each a thousand times as much in one convention as in the other. Another cell of the
+    /// column can settle that. Without one, only a point that nothing in the file contradicts is taken as it is.
+    private DecimalMark mark(String name, CellType type, ColumnSurvey survey, Set<DecimalMark> inFile) {
+        DecimalMark given = settings.decimalMark();
+        if (given != null) return given;
+        if (!survey.provenMarks().isEmpty()) return Collections.min(survey.provenMarks());
+        ColumnSurvey.Example cell = survey.separated().orElse(null);
+        if (cell == null) return DecimalMark.POINT;
+        boolean isPointUsual = !inFile.contains(DecimalMark.COMMA) && (table.delimiter() == ',' || !inFile.isEmpty());
+        if (type == CellType.NUMBER && isPointUsual && survey.hasOnlyPoints()) return DecimalMark.POINT;
+        throw new Failure(CsvColumn.place(cell.line(), name) + ": " + CsvTable.quoted(cell.text())
+                + " is ambiguous; name the file's decimal mark with --decimal point or --decimal comma, or keep the"
+                + " column as it is with --text");
+    }
+}
