@@ -32,10 +32,6 @@ final class ColumnSurvey {
     private boolean hasCode;
     private boolean hasOtherSeparator;
 
-    static boolean isNonFinite(String text) {
-        return text.equals("NaN") || text.equals("Infinity") || text.equals("-Infinity");
-    }
-
     void add(long line, String cell) {
         String text = CsvTable.stripped(cell);
         if (text.isEmpty()) return;
@@ -43,7 +39,11 @@ final class ColumnSurvey {
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) booleans++;
         boolean opens = text.startsWith("{") || text.startsWith("[");
         if (opens && containers == values - 1 && JsonSyntax.problem(text).isEmpty()) containers++;
-        if (isNonFinite(text)) return;
+        if (DecimalMark.nonFinite(text) != null) return;
+        if (DecimalMark.isPlainInteger(text)) {
+            numbers++;
+            return;
+        }
         String point = DecimalMark.POINT.toJson(text);
         String comma = DecimalMark.COMMA.toJson(text);
         if (point == null) notNumber.putIfAbsent(DecimalMark.POINT, new Example(line, text));

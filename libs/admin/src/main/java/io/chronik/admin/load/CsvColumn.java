@@ -1,5 +1,6 @@
 package io.chronik.admin.load;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 record CsvColumn(String name, CellType type, DecimalMark mark) {
     private static final Set<String> TRUE = Set.of("true", "t", "yes", "1");
     private static final Set<String> FALSE = Set.of("false", "f", "no", "0");
+    private static final Pattern WHOLE = Pattern.compile("-?\\d+");
     private static final Pattern ZERO_FRACTION = Pattern.compile("\\.0+$");
 
     /// Null for a cell without a value.
@@ -20,17 +22,20 @@ record CsvColumn(String name, CellType type, DecimalMark mark) {
         String text = CsvTable.stripped(cell);
         if (text.isEmpty() && type != CellType.TEXT) return null;
         return switch (type) {
-            case TEXT -> Json.line(cell);
+            case TEXT -> '"' + new String(JsonStringEncoder.getInstance().quoteAsString(cell)) + '"';
             case BOOLEAN -> {
                 String word = text.toLowerCase(Locale.ROOT);
                 if (!TRUE.contains(word) && !FALSE.contains(word)) throw invalid(line, text, "true or false");
                 yield Boolean.toString(TRUE.contains(word));
             }
-            case NUMBER -> ColumnSurvey.isNonFinite(text) ? Json.line(text) : number(line, text);
+            case NUMBER -> {
+                String nonFinite = DecimalMark.nonFinite(text);
+                yield nonFinite != null ? Json.line(nonFinite) : number(line, text);
+            }
             case INTEGER -> {
                 String whole = ZERO_FRACTION.matcher(number(line, text)).replaceFirst("");
                 // A spreadsheet that shows a long id with an exponent has dropped its last digits.
-                if (!whole.matches("-?\\d+")) throw invalid(line, text, "a whole number with all its digits");
+                if (!WHOLE.matcher(whole).matches()) throw invalid(line, text, "a whole number with all its digits");
                 yield whole;
             }
             case JSON -> {

@@ -17,6 +17,8 @@ final class CsvColumns {
     /// How an export keeps a spreadsheet from running text as a formula.
     private static final Pattern GUARDED = Pattern.compile("'[=+\\-@]");
 
+    private static final Pattern TOTAL = Pattern.compile("(?i) *((grand )?totals?|sum):? *");
+
     private final CsvTable table;
     private final CsvSettings settings;
     private final Consumer<String> notices;
@@ -40,17 +42,23 @@ final class CsvColumns {
     private void survey() {
         CsvTable.Cursor rows = table.new Cursor();
         boolean guarded = false;
+        CsvTable.Row last = null;
         for (CsvTable.Row row = rows.next(); row != null; row = rows.next()) {
+            last = row;
             for (int i = 0; i < surveys.size(); i++) {
                 String cell = row.cells().get(i);
                 if (cell == null) continue;
                 surveys.get(i).add(row.line(), cell);
-                if (!guarded && GUARDED.matcher(cell).lookingAt()) {
+                if (!guarded && cell.startsWith("'") && GUARDED.matcher(cell).lookingAt()) {
                     guarded = true;
                     notices.accept(CsvColumn.place(row.line(), table.names().get(i)) + ": " + CsvTable.quoted(cell)
                             + " keeps its apostrophe; if an export added it for spreadsheets, export exact values");
                 }
             }
+        }
+        String label = last == null ? null : last.cells().getFirst();
+        if (last != null && label != null && TOTAL.matcher(label).matches()) {
+            notices.accept("line " + last.line() + " looks like a row of totals, and is loaded like the other rows");
         }
         if (rows.skippedRows() > 0) {
             notices.accept("empty rows are skipped (" + rows.skippedRows() + "); --keep-empty-rows loads them");

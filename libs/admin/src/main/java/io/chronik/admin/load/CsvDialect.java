@@ -62,7 +62,7 @@ record CsvDialect(InputFile input, long firstLine, char delimiter) {
 
     private static char detect(InputFile input, long firstLine) {
         List<Fit> fits = new ArrayList<>();
-        for (char delimiter : ",;\t|".toCharArray())
+        for (char delimiter : List.of(',', ';', '\t', '|'))
             new CsvDialect(input, firstLine, delimiter).fit().ifPresent(fits::add);
         Comparator<Fit> better = Comparator.comparingInt(Fit::rows).thenComparing(Fit::includesFirstRow);
         fits.sort(better.reversed());

@@ -90,7 +90,8 @@ final class CsvTable {
         Row next() {
             for (CsvRows.Row row = rows.next(); row != null; row = rows.next()) {
                 if (!row.isBlank()) return values(row);
-                if (settings.keepsEmptyRows()) return new Row(row.line(), Collections.nCopies(names.size(), null));
+                if (settings.keepsEmptyRows())
+                    return new Row(row.line(), Collections.<@Nullable String>nCopies(names.size(), null));
                 // With several columns, an empty line cannot be a row of the table.
                 if (row.cells().size() >= names.size()) skippedRows++;
             }

@@ -57,6 +57,7 @@ class LoadTest {
         a,b/1.234,5' disk                @ {'a':1.234,'b':'5\\' disk'}
         a,b/10115,+4930/01067,4940       @ {'a':'10115','b':'+4930'} {'a':'01067','b':'4940'}
         a,b/9007199254740993,12345678901234567890 @ {'a':9007199254740993,'b':'12345678901234567890'}
+        a,b/nan,Nan/-inf,x/1e-07,y       @ {'a':'NaN','b':'Nan'} {'a':'-Infinity','b':'x'} {'a':1e-07,'b':'y'}
         a,b/TRUE,NaN/false,1.5           @ {'a':true,'b':'NaN'} {'a':false,'b':1.5}
         a,b/'{''x'':[1.10]}',[x]         @ {'a':{'x':[1.10]},'b':'[x]'}
         a/x|y/z/w                        @ {'a':'x|y'} {'a':'z'} {'a':'w'}
@@ -130,6 +131,16 @@ class LoadTest {
     void theLastRowDecidesTheTypeOfTheFirst() throws IOException {
         assertThat(load(text("a/" + "1/".repeat(5_000) + "none"), DETECT)).startsWith(json("{'a':'1'}"));
         assertThat(notices).singleElement().asString().startsWith("line 5002, column \"a\"");
+    }
+
+    @Test
+    void rowsAndCellsThatMaySurpriseAreReported() throws IOException {
+        assertThat(load("a,b\n'=x,1\n,\nTotal,1\n".getBytes(UTF_8), DETECT)).hasSize(2);
+        assertThat(notices)
+                .satisfiesExactly(
+                        notice -> assertThat(notice).startsWith("line 2").contains("apostrophe"),
+                        notice -> assertThat(notice).startsWith("line 4").contains("totals"),
+                        notice -> assertThat(notice).contains("--keep-empty-rows"));
     }
 
     @Test
