@@ -158,6 +158,11 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
+    public Map<Integer, Long> highWatermarks(SourceTopic topic, Collection<Integer> partitions) {
+        return offsets(topic, partitions, ListOffsetsRequest.LATEST_TIMESTAMP, READ_UNCOMMITTED);
+    }
+
+    @Override
     public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
         long offset = requireNonNull(
                 offsets(topic, List.of(partition), Math.max(0, timestampMs)).get(partition));
