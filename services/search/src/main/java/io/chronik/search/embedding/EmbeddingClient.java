@@ -9,12 +9,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /// Sends single requests to the embedding endpoint, without retries. Thread-safe.
 public final class EmbeddingClient implements AutoCloseable {
@@ -34,8 +40,18 @@ public final class EmbeddingClient implements AutoCloseable {
     private final Semaphore queries = new Semaphore(MAX_QUERIES, true);
     private final EmbeddingEndpoint endpoint;
     private final HttpClient http;
+    private final InstantSource clock;
+    private volatile @Nullable RequestedPause pause;
+
+    /// No request is sent before `end`, for any index or query.
+    private record RequestedPause(Instant end, String reason) {}
 
     public EmbeddingClient(EmbeddingEndpoint endpoint) {
+        this(endpoint, InstantSource.system());
+    }
+
+    EmbeddingClient(EmbeddingEndpoint endpoint, InstantSource clock) {
+        this.clock = clock;
         this.endpoint = endpoint;
         // Some model servers cannot handle the upgrade to HTTP/2. Redirects are not followed.
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -69,15 +85,30 @@ public final class EmbeddingClient implements AutoCloseable {
     }
 
     List<float[]> embed(List<String> texts) {
+        RequestedPause asked = pause;
+        if (asked != null && clock.instant().isBefore(asked.end()))
+            throw new EmbeddingFailed(Kind.UNAVAILABLE, asked.reason());
         HttpResponse<byte[]> response = send(texts);
         int status = response.statusCode();
-        if (status != 200) throw failure(status, response.body());
+        if (status != 200) throw pauseIfAsked(response).orElseGet(() -> failure(status, response.body()));
         try {
             return EmbeddingJson.vectors(response.body(), texts.size());
         } catch (IOException _) {
             throw new EmbeddingFailed(
                     Kind.UNCLEAR, "The embedding endpoint's response does not have one embedding for each text.");
         }
+    }
+
+    private Optional<EmbeddingFailed> pauseIfAsked(HttpResponse<?> response) {
+        int status = response.statusCode();
+        Instant now = clock.instant();
+        Duration wait =
+                RetryAfter.parse(response.headers().firstValue("Retry-After").orElse(""), now);
+        if (wait.isZero() || (status != 429 && status != 503)) return Optional.empty();
+        String reason = "The embedding endpoint responded with HTTP " + status + ", and asked to wait until "
+                + now.plus(wait).truncatedTo(ChronoUnit.SECONDS) + ".";
+        pause = new RequestedPause(now.plus(wait), reason);
+        return Optional.of(new EmbeddingFailed(Kind.UNAVAILABLE, reason));
     }
 
     static String prefix(String text, int maxChars) {

@@ -28,6 +28,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
     public final List<List<String>> requests = new CopyOnWriteArrayList<>();
     public volatile ToIntFunction<List<String>> status = _ -> 200;
 
+    volatile String retryAfter = "";
     private final HttpServer server;
 
     static {
@@ -74,6 +75,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
         String body = code == 200
                 ? "{\"usage\":{},\"data\":[" + String.join(",", entries) + "]}"
                 : "{\"error\":\"no luck for " + KEY + " with " + texts + "\"}";
+        if (!retryAfter.isEmpty()) exchange.getResponseHeaders().set("Retry-After", retryAfter);
         exchange.sendResponseHeaders(code, body.getBytes(UTF_8).length);
         try (exchange) {
             exchange.getResponseBody().write(body.getBytes(UTF_8));
