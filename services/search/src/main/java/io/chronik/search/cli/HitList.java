@@ -77,11 +77,20 @@ final class HitList {
 
     /// Why the hits may be incomplete.
     List<String> warnings() {
-        boolean isBuilding = response.object("chronik").find("building").equals(Optional.of("true"));
-        return isBuilding
-                ? List.of(
-                        "the index is still being built, so records may be missing; `chronik search --status` shows its lag")
-                : List.of();
+        JsonObject status = response.object("chronik");
+        List<String> warnings = new ArrayList<>();
+        if (status.find("building").equals(Optional.of("true")))
+            warnings.add(
+                    "the index is still being built, so records may be missing; `chronik search --status` shows its lag");
+        try (JsonParser json =
+                JsonFactories.create().createParser(status.find("warnings").orElse(""))) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.VALUE_STRING) warnings.add(shown(json.getText()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return warnings;
     }
 
     private String summary() {

@@ -188,6 +188,10 @@ enum VectorApi {
     private static ObjectNode response(List<ObjectNode> results, List<ObjectNode> searches) {
         ObjectNode response = JsonTrees.object();
         response.putArray("results").addAll(results);
+        searches.stream()
+                .flatMap(found -> found.at("/chronik/warnings").valueStream())
+                .distinct()
+                .forEach(warning -> response.withArrayProperty("warnings").add(warning));
         return response.put("count", results.size())
                 .put(
                         "execution_time_ms",

@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.extension.RecordCodec;
+import io.chronik.admin.schema.LaterVersions;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.protocol.IndexSpec;
@@ -17,24 +18,41 @@ import java.util.TreeMap;
 ///
 /// @param model the model of the embeddings; empty if there are none
 /// @param dimensions 0 until they are known
-record Checkpoint(IndexSpec spec, String model, int dimensions, List<MappedPath> paths, List<Position> positions) {
+/// @param bases the versions of the schemas by which the records were read
+/// @param isOutdated whether one of these has been superseded, so that the index must be rebuilt
+record Checkpoint(
+        IndexSpec spec,
+        String model,
+        int dimensions,
+        List<MappedPath> paths,
+        List<Position> positions,
+        List<LaterVersions.Basis> bases,
+        boolean isOutdated) {
     /// Change this when the same records would give other documents. Indexes of another format are rebuilt.
-    static final String FORMAT = "1";
+    static final String FORMAT = "2";
 
     private static final String FORMAT_KEY = "chronik.format";
     private static final String STATE_KEY = "chronik.checkpoint";
 
-    record MappedPath(String path, List<FieldKind> kinds, boolean isProse) {}
+    record MappedPath(String path, List<FieldKind> kinds, boolean isProse, boolean isFractional, boolean isCopy) {}
 
     /// The index has the records [start, next) of the partition.
     ///
     /// @param leaderEpoch of the batch with the offset `next - 1`
     /// @param needsSweep whether the index may have records that compaction has removed
-    record Position(int partition, long start, long next, int leaderEpoch, boolean needsSweep, Defects defects) {}
+    /// @param oversized the offsets of the records that are too large to have a document
+    record Position(
+            int partition,
+            long start,
+            long next,
+            int leaderEpoch,
+            boolean needsSweep,
+            Defects defects,
+            List<Long> oversized) {}
 
     static Checkpoint empty(IndexSpec spec, String model) {
         int dimensions = spec.vectors().flatMap(IndexSpec.Vectors::dimensions).orElse(0);
-        return new Checkpoint(spec, model, dimensions, List.of(), List.of());
+        return new Checkpoint(spec, model, dimensions, List.of(), List.of(), List.of(), false);
     }
 
     /// Empty if the commit has another format.
@@ -49,7 +67,9 @@ record Checkpoint(IndexSpec spec, String model, int dimensions, List<MappedPath>
                 .map(field -> new MappedPath(
                         field.getKey(),
                         List.copyOf(field.getValue()),
-                        mapping.prosePaths().contains(field.getKey())))
+                        mapping.prosePaths().contains(field.getKey()),
+                        mapping.fractionalPaths().contains(field.getKey()),
+                        mapping.copiedPaths().contains(field.getKey())))
                 .toList();
     }
 
@@ -61,10 +81,14 @@ record Checkpoint(IndexSpec spec, String model, int dimensions, List<MappedPath>
     Mapping mapping() {
         SortedMap<String, Set<FieldKind>> fields = new TreeMap<>();
         Set<String> prose = new HashSet<>();
+        Set<String> fractional = new HashSet<>();
+        Set<String> copied = new HashSet<>();
         for (MappedPath path : paths) {
             fields.put(path.path(), Set.copyOf(path.kinds()));
             if (path.isProse()) prose.add(path.path());
+            if (path.isFractional()) fractional.add(path.path());
+            if (path.isCopy()) copied.add(path.path());
         }
-        return new Mapping(fields, prose);
+        return new Mapping(fields, prose, fractional, copied);
     }
 }

@@ -4,6 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.base.Digests;
+import io.chronik.search.mapping.Gap;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
@@ -31,25 +32,31 @@ final class DocumentWriter {
     ///
     /// @param identity null unless the record replaces earlier ones with its key
     /// @param mapped null for a tombstone in a compacted topic
+    /// @param knownEmbedding null unless the previous index had one for the text
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Change(
             long offset,
             @Nullable BytesRef identity,
             @Nullable MappedRecord mapped,
-            boolean isUndecodable) {
+            boolean isUndecodable,
+            float @Nullable [] knownEmbedding) {
+        /// Empty unless the endpoint is needed.
         String embeddedText() {
-            return mapped == null ? "" : mapped.embeddedText();
+            return mapped == null || knownEmbedding != null ? "" : mapped.embeddedText();
         }
     }
 
     private final IndexSpec spec;
     private final IndexStore store;
     private final RecordMapper mapper;
+    private final SchemaBases bases;
     private volatile @Nullable VectorField vectors;
 
     DocumentWriter(IndexStore store) {
         Checkpoint checkpoint = store.committed();
         this.store = store;
         spec = checkpoint.spec();
+        bases = new SchemaBases(checkpoint.bases());
         mapper = new RecordMapper(spec, checkpoint.mapping());
         vectors = spec.vectors()
                 .map(given -> new VectorField(given.field(), checkpoint.dimensions(), given.similarity()))
@@ -64,23 +71,33 @@ final class DocumentWriter {
         return Optional.ofNullable(vectors);
     }
 
+    SchemaBases bases() {
+        return bases;
+    }
+
     int dimensions() {
         return vectors().map(VectorField::dimensions).orElse(0);
     }
 
     /// @throws Failure if the record's schema cannot be looked up now
-    Change prepare(RecordCursor record, RecordDecoder decoder) {
+    Change prepare(RecordCursor record, RecordDecoder decoder) throws IOException {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
         BytesRef identity = spec.isCompacted() && key != null ? identity(record.partition(), key) : null;
-        if (identity != null && value == null) return new Change(record.offset(), identity, null, false);
+        if (identity != null && value == null) return new Change(record.offset(), identity, null, false, null);
         boolean isTooLarge = record.keyLength() + record.valueLength() > MAX_RECORD_BYTES;
         RecordText text = isTooLarge
                 ? new RecordText(null, null, true, List.of())
-                : RecordText.decode(decoder, spec.topic(), key, value, record.headers());
+                : RecordText.typed(decoder, spec.topic(), key, value, record.headers());
         var address = new RecordAddress(record.partition(), record.offset());
+        text.basis().ifPresent(basis -> bases.add(basis, decoder));
+        MappedRecord mapped = mapper.map(address, record.timestampMs(), text);
         return new Change(
-                record.offset(), identity, mapper.map(address, record.timestampMs(), text), text.isUndecodable());
+                record.offset(),
+                identity,
+                mapped,
+                text.isUndecodable(),
+                store.knownEmbeddings().find(mapped.embeddedText()));
     }
 
     /// @param embedding null unless the record has a text to embed
@@ -91,8 +108,10 @@ final class DocumentWriter {
             if (identity != null) store.delete(identity);
             return Defects.NONE;
         }
-        float[] vector = embedding == null ? mapped.vector() : embedding;
+        float[] vector = embedding == null ? change.knownEmbedding() : embedding;
+        if (vector == null) vector = mapped.vector();
         boolean isRejected = vector != null && !addVector(vector, mapped);
+        if (isRejected) mapped.fields().add(Gap.REJECTED_VECTOR.field(""));
         if (identity == null) store.add(mapped.fields());
         else store.replace(identity, mapped.fields());
         return new Defects(change.isUndecodable() ? 1 : 0, mapped.skippedFields(), isRejected ? 1 : 0);
@@ -103,6 +122,7 @@ final class DocumentWriter {
         if (field == null || field.defect(vector).isPresent()) return false;
         if (field.dimensions() == 0) vectors = new VectorField(field.path(), vector.length, field.similarity());
         mapped.fields().add(field.field(vector));
+        if (!mapped.embeddedText().isEmpty()) mapped.fields().add(KnownEmbeddings.field(mapped.embeddedText()));
         return true;
     }
 

@@ -34,10 +34,12 @@ final class IndexFiles {
     /// Returns the checkpoint of the index in `directory`, and empties the directory if that index cannot be continued.
     ///
     /// @param model empty if the topic has no embeddings, or the node has no endpoint; any model is kept then
-    static Checkpoint recover(Directory directory, IndexSpec spec, String model) throws IOException {
+    /// @param embeddings gets those of an index that is intact and cannot be continued
+    static Checkpoint recover(Directory directory, IndexSpec spec, String model, KnownEmbeddings embeddings)
+            throws IOException {
         try (Lock _ = directory.obtainLock(IndexWriter.WRITE_LOCK_NAME)) {
             if (DirectoryReader.indexExists(directory)) {
-                Optional<Checkpoint> usable = inspect(directory, spec, model);
+                Optional<Checkpoint> usable = inspect(directory, spec, model, embeddings);
                 if (usable.isPresent()) return usable.get();
             }
             deleteExcept(directory, List.of());
@@ -45,7 +47,8 @@ final class IndexFiles {
         }
     }
 
-    private static Optional<Checkpoint> inspect(Directory directory, IndexSpec spec, String model) throws IOException {
+    private static Optional<Checkpoint> inspect(
+            Directory directory, IndexSpec spec, String model, KnownEmbeddings embeddings) throws IOException {
         String reason;
         try (DirectoryReader reader = openVerified(directory)) {
             Optional<Checkpoint> found = Checkpoint.of(reader.getIndexCommit().getUserData());
@@ -55,9 +58,12 @@ final class IndexFiles {
                 reason = "the topic's settings have changed";
             } else if (!model.isEmpty() && !model.equals(found.get().model())) {
                 reason = "the embedding model has changed";
+            } else if (found.get().isOutdated()) {
+                reason = "a schema has a new version";
             } else {
                 return found;
             }
+            found.ifPresent(old -> embeddings.adopt(reader, old, spec, model));
         } catch (CorruptIndexException
                 | IndexFormatTooOldException
                 | IndexFormatTooNewException

@@ -9,7 +9,10 @@ import io.chronik.search.protocol.IndexSpec;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.SortedNumericDocValuesField;
@@ -19,9 +22,11 @@ import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.LogByteSizeMergePolicy;
 import org.apache.lucene.index.MergePolicy;
 import org.apache.lucene.index.ReaderManager;
+import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause;
@@ -43,13 +48,19 @@ final class IndexStore implements Closeable {
     private final CheckedDirectory directory;
     private final IndexWriter writer;
     private final ReaderManager readers;
+    private final KnownEmbeddings embeddings;
+    private final Set<String> segmentsToErase = ConcurrentHashMap.newKeySet();
+    private final ErasureSchedule erasure = new ErasureSchedule();
     private Checkpoint committed;
     private volatile boolean hasHiddenDeletes;
 
-    private IndexStore(CheckedDirectory directory, IndexWriter writer, Checkpoint committed) throws IOException {
+    private IndexStore(CheckedDirectory directory, IndexWriter writer, Checkpoint committed, KnownEmbeddings embeddings)
+            throws IOException {
+        this.embeddings = embeddings;
         this.directory = directory;
         this.writer = writer;
         this.committed = committed;
+        limitSegments(LARGE_SEGMENT_MB);
         readers = new ReaderManager(writer, true, false);
     }
 
@@ -57,12 +68,13 @@ final class IndexStore implements Closeable {
     static IndexStore open(Path path, IndexSpec spec, String model) throws IOException {
         CheckedDirectory directory = new CheckedDirectory(path);
         IndexWriter writer = null;
+        var embeddings = new KnownEmbeddings();
         try {
-            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model);
+            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model, embeddings);
             writer = new IndexWriter(directory, config(spec));
-            return new IndexStore(directory, writer, checkpoint);
+            return new IndexStore(directory, writer, checkpoint, embeddings);
         } catch (IOException | RuntimeException e) {
-            IOUtils.closeWhileHandlingException(writer, directory);
+            IOUtils.closeWhileHandlingException(embeddings, writer, directory);
             throw e;
         }
     }
@@ -73,7 +85,6 @@ final class IndexStore implements Closeable {
         return new IndexWriterConfig(Analyzers.named(spec.analyzer()))
                 .setCodec(new IndexCodec())
                 .setMergeScheduler(merges)
-                .setMergePolicy(mergePolicy(spec.isCompacted(), LARGE_SEGMENT_MB))
                 .setCommitOnClose(false)
                 // A search would wait for these merges.
                 .setMaxFullFlushMergeWaitMillis(0);
@@ -95,8 +106,17 @@ final class IndexStore implements Closeable {
         writer.getConfig().setRAMBufferSizeMB(bytes / 1e6);
         if (dimensions == 0) return;
         double segmentMb = mergeBytes / GRAPH_BYTES_PER_VECTOR * (Float.BYTES * dimensions + 50) / 1e6;
+        limitSegments(Math.min(LARGE_SEGMENT_MB, segmentMb));
+    }
+
+    private void limitSegments(double largeSegmentMb) {
         writer.getConfig()
-                .setMergePolicy(mergePolicy(committed.spec().isCompacted(), Math.min(LARGE_SEGMENT_MB, segmentMb)));
+                .setMergePolicy(new ErasingMergePolicy(
+                        mergePolicy(committed.spec().isCompacted(), largeSegmentMb), segmentsToErase));
+    }
+
+    KnownEmbeddings knownEmbeddings() {
+        return embeddings;
     }
 
     CheckedDirectory directory() {
@@ -156,6 +176,26 @@ final class IndexStore implements Closeable {
         return true;
     }
 
+    /// Starts to rewrite the segments that had deleted documents at the last refresh, if that is due. Their files are
+    /// removed by the first commit and refresh after that.
+    void eraseDeleted(long nowMs) throws IOException {
+        Set<String> names = new HashSet<>();
+        long bytes = 0;
+        DirectoryReader reader = acquire();
+        try {
+            for (LeafReaderContext leaf : reader.leaves()) {
+                if (!(leaf.reader() instanceof SegmentReader segment) || !segment.hasDeletions()) continue;
+                names.add(segment.getSegmentName());
+                bytes += segment.getSegmentInfo().sizeInBytes();
+            }
+        } finally {
+            reader.decRef();
+        }
+        segmentsToErase.retainAll(names);
+        if (erasure.isDue(bytes, nowMs)) segmentsToErase.addAll(names);
+        if (!segmentsToErase.isEmpty()) writer.maybeMerge();
+    }
+
     /// Makes all changes visible to later readers.
     void refresh() throws IOException {
         hasHiddenDeletes = false;
@@ -179,6 +219,6 @@ final class IndexStore implements Closeable {
     /// Discards what has not been committed.
     @Override
     public void close() {
-        IOUtils.closeWhileHandlingException(readers, writer, directory);
+        IOUtils.closeWhileHandlingException(embeddings, readers, writer, directory);
     }
 }

@@ -5,6 +5,7 @@ import io.chronik.search.embedding.BatchEmbedder;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.index.TopicIndexer.Progress;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
@@ -24,6 +25,8 @@ final class IndexWorker implements Runnable {
     private static final long BLOCKED_PAUSE_MS = 50;
     private static final long COMMIT_MS = 5_000;
     private static final long COUNT_REFRESH_MS = 1_000;
+    private static final long BUSY_SCHEMA_CHECK_MS = 1_000;
+    private static final long IDLE_SCHEMA_CHECK_MS = 5_000;
 
     private final TopicIndex index;
     private final String model;
@@ -37,6 +40,7 @@ final class IndexWorker implements Runnable {
     private long resumeAtMs = Long.MIN_VALUE;
     private long resumeRate;
     private long committedMs;
+    private long schemasCheckedMs;
 
     IndexWorker(
             TopicIndex index, String model, Supplier<Assignment> assignment, Throttle throttle, LongSupplier clock) {
@@ -58,7 +62,7 @@ final class IndexWorker implements Runnable {
                     if (Causes.isLinkage(e)) throw new IllegalStateException("indexing cannot run", e);
                     String what = e instanceof CorruptIndexException ? "is damaged" : "cannot be written";
                     opening.fail("The index " + what + ": " + e, clock.getAsLong());
-                    report(new Progress(0, Defects.NONE, opening.problem(clock.getAsLong())));
+                    report(new Progress(0, Defects.NONE, opening.problem(clock.getAsLong()), List.of()));
                     index.onClosed();
                     index.pause(opening.delayMs(), false);
                 }
@@ -70,23 +74,35 @@ final class IndexWorker implements Runnable {
         }
     }
 
+    /// Returns when the index is stopped, or must be rebuilt.
     private void follow(IndexStore store, IndexScrub scrub) throws IOException, InterruptedException {
         var documents = new DocumentWriter(store);
         var indexer = new TopicIndexer(store, documents);
         index.onOpened(store, documents);
         committedMs = clock.getAsLong();
+        schemasCheckedMs = Long.MIN_VALUE / 2;
+        store.eraseDeleted(committedMs);
         long pollMs = BUSY_POLL_MS;
         while (!index.isStopped()) {
             long startMs = clock.getAsLong();
             scrub.advance(startMs);
             boolean isSearched = index.startRound();
+            checkSchemas(documents.bases(), isSearched ? BUSY_SCHEMA_CHECK_MS : IDLE_SCHEMA_CHECK_MS);
+            if (isSearched) indexer.pollHighWatermarks(context(assignment.get()));
             boolean hasRead = runRound(store, documents, indexer);
             if (index.isStopped()) break;
+            if (documents.bases().isOutdated()) {
+                index.onClosed();
+                break;
+            }
             boolean becomesReady = !index.isReady() && indexer.isHealthy();
             if (becomesReady) commit(store, indexer);
             if (isSearched || (store.hasHiddenDeletes() && clock.getAsLong() - index.refreshedMs() >= COUNT_REFRESH_MS))
                 index.refresh(store);
-            if (becomesReady) index.onReady();
+            if (becomesReady) {
+                index.onReady();
+                store.knownEmbeddings().close();
+            }
             index.endRound(hasRead);
             // What does not hold up a round: sweeps, and partitions that have failed.
             boolean hasMore = step(store, indexer);
@@ -96,13 +112,21 @@ final class IndexWorker implements Runnable {
         indexer.commit();
     }
 
+    private void checkSchemas(SchemaBases bases, long intervalMs) {
+        if (clock.getAsLong() - schemasCheckedMs < intervalMs) return;
+        bases.check(assignment.get().source().decoder());
+        schemasCheckedMs = clock.getAsLong();
+    }
+
     /// Returns whether anything was read.
     private boolean runRound(IndexStore store, DocumentWriter documents, TopicIndexer indexer)
             throws IOException, InterruptedException {
         long polledMs = poll(store, documents, indexer);
         indexer.startRound();
         boolean hasRead = false;
-        while (!indexer.hasFinishedRound() && !index.isStopped()) {
+        while (!indexer.hasFinishedRound()
+                && !index.isStopped()
+                && !documents.bases().isOutdated()) {
             if (step(store, indexer)) hasRead = true;
             else index.pause(BLOCKED_PAUSE_MS, false);
             if (clock.getAsLong() - polledMs >= BEHIND_POLL_MS) polledMs = poll(store, documents, indexer);
@@ -140,6 +164,7 @@ final class IndexWorker implements Runnable {
         // The refresh also releases the files of segments that have been merged.
         if (indexer.commit()) index.refresh(store);
         committedMs = clock.getAsLong();
+        store.eraseDeleted(committedMs);
         opening.succeed();
     }
 

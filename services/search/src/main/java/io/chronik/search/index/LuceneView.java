@@ -4,11 +4,13 @@ import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.embedding.EmbeddingFailed;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.RecordMapper;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.mapping.VectorField;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.lucene.analysis.Analyzer;
@@ -23,7 +25,8 @@ record LuceneView(
         Analyzer analyzer,
         Optional<VectorField> vectors,
         Optional<EmbeddingClient> embeddings,
-        boolean isReady)
+        boolean isReady,
+        List<String> omissions)
         implements IndexView {
     @Override
     public String topic() {
@@ -33,6 +36,11 @@ record LuceneView(
     @Override
     public Uuid topicId() {
         return spec.topicId();
+    }
+
+    @Override
+    public boolean isSelected(String path) {
+        return RecordMapper.isSelected(spec.fields(), path);
     }
 
     @Override

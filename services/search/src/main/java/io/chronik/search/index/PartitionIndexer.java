@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,10 @@ final class PartitionIndexer {
     private boolean needsSweep;
     private Defects defects;
 
+    private List<Long> oversized;
+
     private long end;
+    private long highWatermark;
     private long roundEnd;
     private long sweepNext;
     /// Whether the log may have been truncated below `next` and have grown again.
@@ -58,11 +62,12 @@ final class PartitionIndexer {
         leaderEpoch = position.leaderEpoch();
         needsSweep = position.needsSweep();
         defects = position.defects();
+        oversized = position.oversized();
         end = next;
     }
 
     Position position() {
-        return new Position(partition, start, next, leaderEpoch, needsSweep, defects);
+        return new Position(partition, start, next, leaderEpoch, needsSweep, defects, oversized);
     }
 
     int partition() {
@@ -77,6 +82,15 @@ final class PartitionIndexer {
         return Math.max(0, end - next);
     }
 
+    /// The offsets behind an open transaction, if [#observe] was called after [#onHighWatermark].
+    long heldBackOffsets() {
+        return Math.max(0, highWatermark - end);
+    }
+
+    void onHighWatermark(long offset) {
+        highWatermark = offset;
+    }
+
     /// Takes note of the log's current offsets.
     void observe(OffsetRange log, long nowMs) throws IOException {
         end = log.end();
@@ -84,6 +98,7 @@ final class PartitionIndexer {
             store.delete(new OffsetRange(partition, start, Math.min(next, log.start())));
             start = log.start();
             next = Math.max(next, start);
+            oversized = oversized.stream().filter(offset -> offset >= start).toList();
         }
         if (end >= next) {
             shorterSinceMs = OptionalLong.empty();
@@ -133,14 +148,16 @@ final class PartitionIndexer {
             sweepNext = start;
         }
         long first = next;
-        List<Long> oversized = new ArrayList<>();
-        cursor.skipLargeRecords(oversized::add);
+        List<Long> skipped = new ArrayList<>();
+        cursor.skipLargeRecords(skipped::add);
         try {
             index(cursor, context);
         } finally {
             if (next > first) leaderEpoch = cursor.leaderEpochAt(next - 1);
-            for (long offset : oversized) {
-                if (offset < next) defects = defects.plus(new Defects(1, 0, 0));
+            for (long offset : skipped) {
+                if (offset >= next) continue;
+                defects = defects.plus(new Defects(1, 0, 0));
+                oversized = Stream.concat(oversized.stream(), Stream.of(offset)).toList();
             }
         }
         return cursor.sizeBytes();
@@ -173,6 +190,7 @@ final class PartitionIndexer {
         next = logStart;
         needsSweep = false;
         defects = Defects.NONE;
+        oversized = List.of();
         shorterSinceMs = OptionalLong.empty();
     }
 

@@ -39,6 +39,11 @@ final class SearchWaits {
         return served >= ticket;
     }
 
+    /// Whether the ticket, which [#request] has just returned, is for an older view.
+    boolean isPostponed(long ticket) {
+        return ticket < requested;
+    }
+
     /// When a search that began at `sinceMs` stops waiting.
     long deadlineMs(long sinceMs) {
         return (isInRound ? Math.min(sinceMs, roundStartMs) : sinceMs) + MAX_WAIT_MS;

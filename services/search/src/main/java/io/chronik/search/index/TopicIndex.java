@@ -8,6 +8,8 @@ import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -21,6 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class TopicIndex {
     private static final long OPEN_WAIT_MS = 2_000;
     private static final long BEHIND_REFRESH_MS = 500;
+
+    private enum Freshness {
+        CURRENT,
+        /// At most [SearchWaits#MAX_AGE_MS] old.
+        RECENT,
+        BEHIND
+    }
 
     private record Open(IndexStore store, DocumentWriter documents) {}
 
@@ -54,10 +63,11 @@ final class TopicIndex {
     /// @throws SearchRefused if the index is not open
     IndexView view(Optional<EmbeddingClient> embeddings) {
         try {
-            boolean isFresh = awaitIndexer();
+            Freshness freshness = awaitIndexer();
             Open current = open;
             if (current == null) throw unavailable(progress.problem().orElse("It is being opened."));
-            if (!isFresh && clock.getAsLong() - refreshedMs >= BEHIND_REFRESH_MS) refresh(current.store());
+            if (freshness == Freshness.BEHIND && clock.getAsLong() - refreshedMs >= BEHIND_REFRESH_MS)
+                refresh(current.store());
             boolean wasReady = isReady;
             // The reader comes first, so that the mapping has all of its fields.
             DirectoryReader reader = current.store().acquire();
@@ -70,13 +80,29 @@ final class TopicIndex {
                     current.store().analyzer(),
                     documents.vectors(),
                     embeddings,
-                    wasReady);
+                    wasReady,
+                    omissions(freshness, wasReady));
         } catch (IOException | AlreadyClosedException e) {
             throw unavailable("It has been closed: " + e.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw unavailable("The search was cancelled.");
         }
+    }
+
+    private List<String> omissions(Freshness freshness, boolean wasReady) {
+        Progress known = progress;
+        List<String> omissions = new ArrayList<>(known.omissions());
+        if (freshness == Freshness.RECENT)
+            omissions.add("Records of the last " + SearchWaits.MAX_AGE_MS
+                    + " ms may be missing, because records and searches arrive all the time.");
+        // That an index is being built is reported by itself.
+        if (freshness == Freshness.BEHIND && wasReady)
+            omissions.add(
+                    "The index is behind the log" + (known.lagOffsets() > 0 ? " (lag: " + known.lagOffsets() + ")" : "")
+                            + ", so it may lack new records and have deleted ones.");
+        known.problem().ifPresent(problem -> omissions.add("The index is not advancing. " + problem));
+        return omissions;
     }
 
     IndexStatus status(int node) {
@@ -167,17 +193,14 @@ final class TopicIndex {
         }
     }
 
-    /// Returns false if the indexer is behind.
-    private boolean awaitIndexer() throws InterruptedException {
+    private Freshness awaitIndexer() throws InterruptedException {
         lock.lock();
         try {
-            long leftNs = TimeUnit.MILLISECONDS.toNanos(OPEN_WAIT_MS);
-            while (leftNs > 0
-                    && open == null
-                    && !isStopped
-                    && progress.problem().isEmpty()) leftNs = forSearches.awaitNanos(leftNs);
+            awaitOpen();
+            boolean wasOpen = open != null;
             long sinceMs = clock.getAsLong();
             long ticket = waits.request(sinceMs);
+            boolean isPostponed = waits.isPostponed(ticket);
             forWorker.signal();
             while (open != null && !waits.isServed(ticket)) {
                 long leftMs = waits.deadlineMs(sinceMs) - clock.getAsLong();
@@ -185,10 +208,19 @@ final class TopicIndex {
                 var _ = forSearches.await(leftMs, TimeUnit.MILLISECONDS);
             }
             waits.onWaited(sinceMs, clock.getAsLong());
-            return waits.isServed(ticket);
+            // The index may have been closed meanwhile, to be rebuilt.
+            if (wasOpen) awaitOpen();
+            if (!waits.isServed(ticket)) return Freshness.BEHIND;
+            return isPostponed ? Freshness.RECENT : Freshness.CURRENT;
         } finally {
             lock.unlock();
         }
+    }
+
+    private void awaitOpen() throws InterruptedException {
+        long leftNs = TimeUnit.MILLISECONDS.toNanos(OPEN_WAIT_MS);
+        while (leftNs > 0 && open == null && !isStopped && progress.problem().isEmpty())
+            leftNs = forSearches.awaitNanos(leftNs);
     }
 
     private long documents() {

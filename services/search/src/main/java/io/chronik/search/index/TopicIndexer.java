@@ -19,8 +19,9 @@ final class TopicIndexer {
     private static final long DESCRIBE_INTERVAL_MS = 500;
 
     /// @param problem why the index is not advancing
-    record Progress(long lagOffsets, Defects defects, Optional<String> problem) {
-        static final Progress NONE = new Progress(0, Defects.NONE, Optional.empty());
+    /// @param omissions what the index lacks even at the end of a round, as sentences
+    record Progress(long lagOffsets, Defects defects, Optional<String> problem, List<String> omissions) {
+        static final Progress NONE = new Progress(0, Defects.NONE, Optional.empty(), List.of());
     }
 
     private final IndexSpec spec;
@@ -39,6 +40,23 @@ final class TopicIndexer {
         spec = store.committed().spec();
         for (Position position : store.committed().positions())
             partitions.add(new PartitionIndexer(position, store, documents));
+    }
+
+    /// Call it before [#poll], so that the progress tells of open transactions.
+    void pollHighWatermarks(IndexingContext context) {
+        SourceTopic current = describe(context);
+        if (current == null) return;
+        List<Integer> healthy = partitions.stream()
+                .filter(partition -> !partition.retry().isFailing())
+                .map(PartitionIndexer::partition)
+                .toList();
+        try {
+            context.source()
+                    .highWatermarks(current, healthy)
+                    .forEach((partition, offset) -> partitions.get(partition).onHighWatermark(offset));
+        } catch (Failure _) {
+            // The poll finds out which partition cannot be read.
+        }
     }
 
     /// Asks for the offsets of the partitions, and follows retention.
@@ -99,7 +117,9 @@ final class TopicIndexer {
                 store.committed().model(),
                 documents.dimensions(),
                 Checkpoint.paths(documents.mapping()),
-                partitions.stream().map(PartitionIndexer::position).toList()));
+                partitions.stream().map(PartitionIndexer::position).toList(),
+                documents.bases().all(),
+                documents.bases().isOutdated()));
     }
 
     Progress progress(long nowMs) {
@@ -111,7 +131,29 @@ final class TopicIndexer {
             defects = defects.plus(partition.position().defects());
             if (problem.isEmpty()) problem = partition.retry().problem(nowMs);
         }
-        return new Progress(lag, defects, problem);
+        return new Progress(lag, defects, problem, omissions());
+    }
+
+    private List<String> omissions() {
+        List<String> omissions = new ArrayList<>();
+        int failing = 0;
+        int oversized = 0;
+        long heldBack = 0;
+        for (PartitionIndexer partition : partitions) {
+            if (partition.retry().isFailing()) failing++;
+            oversized += partition.position().oversized().size();
+            heldBack += partition.heldBackOffsets();
+        }
+        if (topic == null) omissions.add("The topic cannot be read, so the index may be behind the log.");
+        if (failing > 0)
+            omissions.add("The index may be behind the log, because " + failing + " of " + partitions.size()
+                    + " partitions cannot be indexed at the moment.");
+        if (heldBack > 0)
+            omissions.add("An open transaction holds back " + heldBack + (heldBack == 1 ? " offset" : " offsets")
+                    + ". Records there are found once it ends.");
+        if (oversized > 0)
+            omissions.add("Records that are larger than 32 MiB are not indexed. The topic has had " + oversized + ".");
+        return omissions;
     }
 
     private int advance(SourceTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
@@ -156,7 +198,7 @@ final class TopicIndexer {
             describing.fail(String.valueOf(e.getMessage()), nowMs);
         }
         while (topic != null && partitions.size() < topic.partitionCount()) {
-            var empty = new Position(partitions.size(), 0, 0, -1, false, Defects.NONE);
+            var empty = new Position(partitions.size(), 0, 0, -1, false, Defects.NONE, List.of());
             partitions.add(new PartitionIndexer(empty, store, documents));
         }
         return topic;

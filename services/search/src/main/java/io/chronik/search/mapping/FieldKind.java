@@ -11,12 +11,19 @@ public enum FieldKind {
     KEYWORD("k:"),
     /// An integer of up to 64 bits, as sorted numeric doc values.
     LONG("l:"),
-    /// Any other number, as sorted numeric doc values of `NumericUtils.doubleToSortableLong`.
+    /// Another number whose digits a `double` keeps, as sorted numeric doc values of
+    /// `NumericUtils.doubleToSortableLong`.
     DOUBLE("d:"),
+    /// Any other number, as sorted-set doc values of [ExactNumbers#sortable]. A mapping lists it as `DOUBLE`.
+    DECIMAL("x:"),
+    /// The nearest `DOUBLE` of each `DECIMAL`, for sorts and aggregations.
+    ROUNDED("r:"),
     /// 0 or 1, as sorted numeric doc values.
     BOOLEAN("b:"),
     /// Milliseconds since the epoch, as sorted numeric doc values.
     DATE("m:"),
+    /// A time between two milliseconds, in nanoseconds since the epoch. A mapping lists it as `DATE`.
+    NANOS("n:"),
     VECTOR("v:");
 
     private final String prefix;

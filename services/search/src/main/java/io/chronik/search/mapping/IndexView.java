@@ -1,6 +1,7 @@
 package io.chronik.search.mapping;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.lucene.analysis.Analyzer;
@@ -30,6 +31,16 @@ public interface IndexView extends AutoCloseable {
 
     /// Whether the index has reached the end of the log since it was opened.
     boolean isReady();
+
+    /// Why the view may lack records that the log had when it was opened, or have deleted ones. Each is a sentence.
+    default List<String> omissions() {
+        return List.of();
+    }
+
+    /// False if `chronik.search.fields` leaves the path out.
+    default boolean isSelected(String path) {
+        return true;
+    }
 
     /// Call it after reading, and discard the result if it fails: a file has changed since it was written.
     default void requireIntact() throws IOException {}

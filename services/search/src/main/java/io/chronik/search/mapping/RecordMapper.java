@@ -22,7 +22,7 @@ public final class RecordMapper {
 
     private final IndexSpec spec;
     private final Mapping initial;
-    private final List<String> selected;
+
     private final List<String> embedded;
     private final @Nullable String vectorPath;
     private final int maxChars;
@@ -35,15 +35,15 @@ public final class RecordMapper {
         this.spec = spec;
         initial = known;
         mapping = known;
-        selected = spec.fields().contains("*") ? List.of() : spec.fields();
+
         embedded = spec.vectors().map(IndexSpec.Vectors::embeddedFields).orElse(List.of());
         vectorPath = spec.vectors().map(IndexSpec.Vectors::field).orElse(null);
         maxChars = Analyzers.maxChars(spec.analyzer());
         known.fields().keySet().forEach(this::field);
-        field(Mapping.PARTITION).use(FieldKind.LONG);
-        field(Mapping.OFFSET).use(FieldKind.LONG);
-        field(Mapping.TIMESTAMP).use(FieldKind.DATE);
-        if (vectorPath != null) field(vectorPath).use(FieldKind.VECTOR);
+        field(Mapping.PARTITION).own().use(FieldKind.LONG);
+        field(Mapping.OFFSET).own().use(FieldKind.LONG);
+        field(Mapping.TIMESTAMP).own().use(FieldKind.DATE);
+        if (vectorPath != null) field(vectorPath).own().use(FieldKind.VECTOR);
         publish();
     }
 
@@ -59,39 +59,51 @@ public final class RecordMapper {
         field(Mapping.PARTITION).addNumber(FieldKind.LONG, address.partition(), document);
         field(Mapping.OFFSET).addNumber(FieldKind.LONG, address.offset(), document);
         if (timestampMs >= 0) field(Mapping.TIMESTAMP).addNumber(FieldKind.DATE, timestampMs, document);
-        int skipped = values.skipped() + addValues(values.values(), document);
+        boolean isEnvelope = ValueSchema.isEnvelope(record.type());
+        int skipped = values.skipped() + addValues(values.values(), isEnvelope, document);
         String key = record.key();
-        if (key != null && key.length() > maxChars) skipped++;
-        else if (key != null) field(Mapping.KEY).addString(key, document);
+        boolean dropsKey = key != null && key.length() > maxChars;
+        if (dropsKey) skipped++;
+        else if (key != null) field(Mapping.KEY).own().addWords(key, document);
+        if (dropsKey || values.skipped() > 0) document.add(Gap.DROPPED_VALUES.field(""));
+        if (record.isUndecodable()) document.add(Gap.UNDECODABLE.field(""));
         publish();
         return new MappedRecord(
-                document, skipped, embedded.isEmpty() ? values.vector() : null, embeddedText(values, key));
+                document, skipped, embedded.isEmpty() ? values.vector() : null, embeddedText(values, key, isEnvelope));
     }
 
     /// Returns the number of values that exceed a limit.
-    private int addValues(List<RecordValues.Value> values, List<IndexableField> document) {
+    private int addValues(List<RecordValues.Value> values, boolean isEnvelope, List<IndexableField> document) {
         int skipped = 0;
         int fieldLimit = -1;
         for (RecordValues.Value value : values) {
-            if (!isSelected(value.path())) continue;
-            MappedField field = fields.get(value.path());
-            if (field == null) {
+            String path = value.path();
+            if (!isSelected(spec.fields(), path)) continue;
+            MappedField field = value.overflows() ? null : fields.get(path);
+            if (field == null && !value.overflows()) {
                 if (fieldLimit < 0) fieldLimit = fieldLimit(values);
-                if (fields.size() < fieldLimit) field = field(value.path());
+                if (fields.size() < fieldLimit) field = field(path);
             }
-            boolean isString = value.kind() == FieldKind.TEXT;
+            boolean isCopy = isEnvelope && isInPayloadToo(path) && fields.containsKey(Mapping.PAYLOAD + path);
             if (value.text().length() > maxChars) {
                 skipped++;
-            } else if (field == null || value.path().equals(Mapping.OVERFLOW)) {
+                document.add(Gap.DROPPED_VALUES.field(""));
+            } else if (field == null) {
                 skipped++;
-                if (isString) field(Mapping.OVERFLOW).addText(value.text(), document);
-            } else if (isString) {
-                field.addString(value.text(), document);
+                document.add(Gap.OVERFLOW.field(path));
+                boolean isCopyOfText =
+                        isEnvelope && isInPayloadToo(path) && isSelected(spec.fields(), Mapping.PAYLOAD + path);
+                if (!isCopyOfText) field(Mapping.OVERFLOW).own().addText(value.asText(), document);
             } else {
-                field.addNumber(value.kind(), value.number(), document);
+                (isCopy ? field : field.own()).add(value, document);
             }
         }
         return skipped;
+    }
+
+    /// For the paths of an envelope.
+    private static boolean isInPayloadToo(String path) {
+        return !isWithin(path, "schema") && !isWithin(path, "payload") && !isWithin(path, Mapping.HEADERS);
     }
 
     /// A record whose new fields do not all fit gets a tenth of the free places, and leaves the rest to later records.
@@ -99,15 +111,17 @@ public final class RecordMapper {
         int free = MAX_FIELDS - fields.size();
         if (free <= 0) return MAX_FIELDS;
         long needed = values.stream()
+                .filter(value -> !value.overflows())
                 .map(RecordValues.Value::path)
-                .filter(path -> !fields.containsKey(path) && isSelected(path))
+                .filter(path -> !fields.containsKey(path) && isSelected(spec.fields(), path))
                 .distinct()
                 .count();
         return needed <= free ? MAX_FIELDS : fields.size() + free / 10;
     }
 
-    private boolean isSelected(String path) {
-        if (selected.isEmpty()) return true;
+    /// @param selected the value of `chronik.search.fields`
+    public static boolean isSelected(List<String> selected, String path) {
+        if (selected.isEmpty() || selected.contains("*")) return true;
         for (String entry : selected) {
             if (isWithin(path, entry) || (entry.endsWith(KEYWORD_SUFFIX) && entry.equals(path + KEYWORD_SUFFIX)))
                 return true;
@@ -119,13 +133,18 @@ public final class RecordMapper {
         return path.startsWith(parent) && (path.length() == parent.length() || path.charAt(parent.length()) == '.');
     }
 
-    private String embeddedText(RecordValues values, @Nullable String key) {
+    private String embeddedText(RecordValues values, @Nullable String key, boolean isEnvelope) {
         if (embedded.isEmpty()) return "";
         List<String> texts = new ArrayList<>();
         for (String path : embedded) {
             if (key != null && path.equals(Mapping.KEY)) texts.add(key);
             for (RecordValues.Value value : values.values()) {
-                if (value.kind() == FieldKind.TEXT && isWithin(value.path(), path)) texts.add(value.text());
+                boolean isText = value.form() == RecordValues.Form.STRING || value.form() == RecordValues.Form.LITERAL;
+                if (!isText || !isWithin(value.path(), path)) continue;
+                boolean isRepeated = isEnvelope
+                        && isInPayloadToo(value.path())
+                        && embedded.stream().anyMatch(other -> isWithin(Mapping.PAYLOAD + value.path(), other));
+                if (!isRepeated) texts.add(value.text());
             }
         }
         return String.join("\n", texts).strip();
@@ -146,10 +165,18 @@ public final class RecordMapper {
         hasChanged = false;
         SortedMap<String, Set<FieldKind>> kinds = new TreeMap<>();
         Set<String> prose = new TreeSet<>();
+        Set<String> fractional = new TreeSet<>();
+        Set<String> copied = new TreeSet<>();
         fields.forEach((path, field) -> {
             if (!field.kinds().isEmpty()) kinds.put(path, field.kinds());
             if (field.isProse()) prose.add(path);
+            if (field.isFractional()) fractional.add(path);
+            if (field.isCopy()) copied.add(path);
         });
-        mapping = new Mapping(Collections.unmodifiableSortedMap(kinds), Collections.unmodifiableSet(prose));
+        mapping = new Mapping(
+                Collections.unmodifiableSortedMap(kinds),
+                Collections.unmodifiableSet(prose),
+                Collections.unmodifiableSet(fractional),
+                Collections.unmodifiableSet(copied));
     }
 }

@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.schema.Decoded;
+import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.schemas.DataType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +23,24 @@ import org.jspecify.annotations.Nullable;
 /// @param value JSON if it has a schema; null if it is null or undecodable
 /// @param isUndecodable whether the value is neither UTF-8 text nor valid for its schema
 /// @param headers those whose value is text
+/// @param type of the value, if that is in the typed form
+/// @param basis what the typed form depends on
 public record RecordText(
-        @Nullable String key, @Nullable String value, boolean isUndecodable, List<Map.Entry<String, String>> headers) {
+        @Nullable String key,
+        @Nullable String value,
+        boolean isUndecodable,
+        List<Map.Entry<String, String>> headers,
+        DataType type,
+        Optional<LaterVersions.Basis> basis) {
+    public RecordText(
+            @Nullable String key,
+            @Nullable String value,
+            boolean isUndecodable,
+            List<Map.Entry<String, String>> headers) {
+        this(key, value, isUndecodable, headers, DataType.Scalar.UNKNOWN, Optional.empty());
+    }
 
-    /// Does not change the positions of the buffers.
+    /// The record as a hit shows it. Does not change the positions of the buffers.
     ///
     /// @throws Failure if the record has a schema that cannot be looked up now
     public static RecordText decode(
@@ -32,28 +49,61 @@ public record RecordText(
             @Nullable ByteBuffer key,
             @Nullable ByteBuffer value,
             List<Header> headers) {
+        Decoded decoded = value == null
+                ? Decoded.PLAIN
+                : decoder.decode(topic, RecordPart.VALUE, schemaId(RecordPart.VALUE, headers), value.duplicate());
+        return of(decoder, topic, key, value, decoded, headers);
+    }
+
+    /// The record as it is indexed. Like [#decode], with the value in its typed form.
+    public static RecordText typed(
+            RecordDecoder decoder,
+            String topic,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            List<Header> headers) {
+        Decoded decoded = value == null
+                ? Decoded.PLAIN
+                : decoder.typed(topic, RecordPart.VALUE, schemaId(RecordPart.VALUE, headers), value.duplicate());
+        return of(decoder, topic, key, value, decoded, headers);
+    }
+
+    private static RecordText of(
+            RecordDecoder decoder,
+            String topic,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            Decoded decoded,
+            List<Header> headers) {
         List<Map.Entry<String, String>> texts = new ArrayList<>();
         for (Header header : headers) {
             String text = header.value() == null ? null : text(ByteBuffer.wrap(header.value()));
             if (text != null) texts.add(Map.entry(header.key(), text));
         }
-        String valueText = decode(decoder, topic, RecordPart.VALUE, value, headers);
-        return new RecordText(
-                decode(decoder, topic, RecordPart.KEY, key, headers),
-                valueText,
-                value != null && valueText == null,
-                texts);
+        String keyText = key == null
+                ? null
+                : text(
+                        decoder,
+                        topic,
+                        decoder.decode(topic, RecordPart.KEY, schemaId(RecordPart.KEY, headers), key.duplicate()),
+                        key);
+        if (decoded instanceof Decoded.Typed typed)
+            return new RecordText(keyText, typed.json(), false, texts, typed.type(), typed.basis());
+        String valueText = value == null ? null : text(decoder, topic, decoded, value);
+        return new RecordText(keyText, valueText, value != null && valueText == null, texts);
     }
 
-    private static @Nullable String decode(
-            RecordDecoder decoder, String topic, RecordPart part, @Nullable ByteBuffer data, List<Header> headers) {
-        if (data == null) return null;
+    private static @Nullable ByteBuffer schemaId(RecordPart part, List<Header> headers) {
         ByteBuffer schemaId = null;
         for (Header header : headers) {
             if (header.key().equals(part.header()) && header.value() != null)
                 schemaId = ByteBuffer.wrap(header.value());
         }
-        return switch (decoder.decode(topic, part, schemaId, data.duplicate())) {
+        return schemaId;
+    }
+
+    private static @Nullable String text(RecordDecoder decoder, String topic, Decoded result, ByteBuffer data) {
+        return switch (result) {
             case Decoded.AsJson decoded -> decoded.json();
             case Decoded.Typed typed -> typed.json();
             case Decoded.Plain _ -> text(data);

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.chronik.base.JsonFactories;
+import io.chronik.schemas.DataType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.apache.lucene.util.NumericUtils;
 import org.apache.lucene.util.UnicodeUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,27 @@ final class RecordValues {
     private static final Set<String> RESERVED =
             Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP, Mapping.KEY, Mapping.OVERFLOW);
 
-    /// @param kind `TEXT` for every string
-    record Value(String path, FieldKind kind, String text, long number) {}
+    enum Form {
+        /// A string that may be a time or a number.
+        STRING,
+        /// A string that is nothing else.
+        LITERAL,
+        BYTES,
+        /// Has a `number`, and no `text`.
+        INTEGER,
+        /// Any other number, as its `text`.
+        NUMBER,
+        /// Has the `number` 0 or 1, and no `text`.
+        BOOLEAN
+    }
+
+    /// @param overflows whether the value is nested too deeply, or its path is reserved or too long
+    record Value(String path, boolean overflows, Form form, String text, long number) {
+        String asText() {
+            if (form == Form.BOOLEAN) return Boolean.toString(number == 1);
+            return form == Form.INTEGER ? Long.toString(number) : text;
+        }
+    }
 
     private final @Nullable String vectorPath;
     private final List<Value> values = new ArrayList<>();
@@ -44,17 +63,18 @@ final class RecordValues {
     static RecordValues of(RecordText record, @Nullable String vectorPath) {
         RecordValues result = new RecordValues(vectorPath);
         String value = record.value();
-        if (value != null && !result.readJson(value)) {
+        if (value != null && !result.readJson(value, record.type())) {
             result = new RecordValues(vectorPath);
-            result.add(Mapping.VALUE, FieldKind.TEXT, value, 0);
+            result.add(new Value(Mapping.VALUE, false, Form.STRING, value, 0));
         }
-        for (var header : record.headers())
-            result.add(child(Mapping.HEADERS, header.getKey()), FieldKind.TEXT, header.getValue(), 0);
+        for (var header : record.headers()) {
+            String path = child(Mapping.HEADERS, header.getKey());
+            Form form = ExactNumbers.isQuotedNumber(header.getValue()) ? Form.LITERAL : Form.STRING;
+            result.add(new Value(path, !isValid(path, header.getKey()), form, header.getValue(), 0));
+        }
         return result;
     }
 
-    /// Values that are nested too deeply, or have a path that is reserved or too long, have the path
-    /// [Mapping#OVERFLOW].
     List<Value> values() {
         return values;
     }
@@ -68,14 +88,14 @@ final class RecordValues {
         return skipped;
     }
 
-    private boolean readJson(String text) {
+    private boolean readJson(String text, DataType type) {
         if (!mayBeJson(text)) return false;
         try (JsonParser json = JSON.createParser(text)) {
             JsonToken first = json.nextToken();
-            if (first == JsonToken.START_OBJECT) readObject(json, null, 1);
-            else read(json, Mapping.VALUE, 1);
+            if (first == JsonToken.START_OBJECT) readObject(json, null, false, type, 1);
+            else read(json, Mapping.VALUE, false, type, 1);
             // A bare number or boolean is also found as a word.
-            if (first.isNumeric() || first.isBoolean()) add(Mapping.VALUE, FieldKind.TEXT, text, 0);
+            if (first.isNumeric() || first.isBoolean()) add(new Value(Mapping.VALUE, false, Form.LITERAL, text, 0));
             return json.nextToken() == null;
         } catch (IOException | IllegalStateException _) {
             return false;
@@ -96,51 +116,67 @@ final class RecordValues {
         };
     }
 
-    private void readObject(JsonParser json, @Nullable String path, int depth) throws IOException {
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
+    private void readObject(JsonParser json, @Nullable String parent, boolean overflows, DataType type, int depth)
+            throws IOException {
+        for (int position = 0; json.nextToken() == JsonToken.FIELD_NAME; position++) {
             String name = json.currentName();
+            String path = child(parent, name);
             json.nextToken();
-            read(json, depth > MAX_DEPTH ? Mapping.OVERFLOW : child(path, name), depth + 1);
+            read(
+                    json,
+                    path,
+                    overflows || depth > MAX_DEPTH || !isValid(path, name),
+                    ValueSchema.member(type, name, position),
+                    depth + 1);
         }
     }
 
+    /// A path that is too long is truncated, and is still too long.
     private static String child(@Nullable String parent, String name) {
-        if (Mapping.OVERFLOW.equals(parent)) return Mapping.OVERFLOW;
         String path = parent == null ? name : parent + "." + name;
-        // Lucene would store an unpaired surrogate as another character.
-        boolean isValid = !path.isEmpty() && path.length() <= MAX_PATH_CHARS && UnicodeUtil.validUTF16String(name);
-        return isValid && !RESERVED.contains(path) ? path : Mapping.OVERFLOW;
+        return path.length() > MAX_PATH_CHARS ? path.substring(0, MAX_PATH_CHARS + 1) : path;
     }
 
-    private void read(JsonParser json, String path, int depth) throws IOException {
+    private static boolean isValid(String path, String name) {
+        // Lucene would store an unpaired surrogate as another character.
+        return !path.isEmpty()
+                && path.length() <= MAX_PATH_CHARS
+                && UnicodeUtil.validUTF16String(name)
+                && !RESERVED.contains(path);
+    }
+
+    private void read(JsonParser json, String path, boolean overflows, DataType type, int depth) throws IOException {
         JsonToken token = json.currentToken();
         if (token == JsonToken.VALUE_NULL) return;
-        if (path.equals(vectorPath)) {
+        if (!overflows && path.equals(vectorPath)) {
             float[] next = readVector(json);
             vector = vector == null ? next : new float[0];
             return;
         }
         switch (token) {
-            case START_OBJECT -> readObject(json, path, depth);
+            case START_OBJECT -> readObject(json, path, overflows, type, depth);
             case START_ARRAY -> {
-                while (json.nextToken() != JsonToken.END_ARRAY) read(json, path, depth);
+                DataType element = ValueSchema.element(type);
+                while (json.nextToken() != JsonToken.END_ARRAY) read(json, path, overflows, element, depth);
             }
-            case VALUE_STRING -> add(path, FieldKind.TEXT, json.getText(), 0);
-            case VALUE_TRUE, VALUE_FALSE -> add(path, FieldKind.BOOLEAN, "", token == JsonToken.VALUE_TRUE ? 1 : 0);
-            default -> readNumber(json, path);
+            case VALUE_STRING -> {
+                String text = json.getText();
+                add(new Value(path, overflows, ValueSchema.ofString(type, text), text, 0));
+            }
+            case VALUE_TRUE, VALUE_FALSE ->
+                add(new Value(path, overflows, Form.BOOLEAN, "", token == JsonToken.VALUE_TRUE ? 1 : 0));
+            default -> add(readNumber(json, path, overflows));
         }
     }
 
-    private void readNumber(JsonParser json, String path) throws IOException {
+    private static Value readNumber(JsonParser json, String path, boolean overflows) throws IOException {
         if (json.currentToken() == JsonToken.VALUE_NUMBER_INT
-                && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
-            add(path, FieldKind.LONG, "", json.getLongValue());
-            return;
-        }
-        // Adding zero turns -0.0 into 0.0.
-        double number = json.getDoubleValue() + 0.0;
-        if (Double.isFinite(number)) add(path, FieldKind.DOUBLE, "", NumericUtils.doubleToSortableLong(number));
-        else skipped++;
+                && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER)
+            return new Value(path, overflows, Form.INTEGER, "", json.getLongValue());
+        String text = json.getText();
+        // The parser knows several spellings of infinity.
+        boolean hasDigits = Character.isDigit(text.charAt(text.length() - 1));
+        return new Value(path, overflows, Form.NUMBER, hasDigits ? text : Double.toString(json.getDoubleValue()), 0);
     }
 
     private static float[] readVector(JsonParser json) throws IOException {
@@ -161,8 +197,8 @@ final class RecordValues {
         return Arrays.copyOf(numbers, isValid ? count : 0);
     }
 
-    private void add(String path, FieldKind kind, String text, long number) {
-        if (values.size() < MAX_VALUES) values.add(new Value(path, kind, text, number));
+    private void add(Value value) {
+        if (values.size() < MAX_VALUES) values.add(value);
         else skipped++;
     }
 }

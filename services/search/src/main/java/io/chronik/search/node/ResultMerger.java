@@ -126,8 +126,13 @@ final class ResultMerger {
                 .thenComparing(direction.equalsIgnoreCase("desc") ? ascending.reversed() : ascending);
     }
 
+    private static boolean isLowest(JsonNode value) {
+        return value.asText().equals("-Infinity");
+    }
+
     /// Text is compared as in Lucene, by its UTF-8.
     private static int compare(JsonNode one, JsonNode other) {
+        if (isLowest(one) != isLowest(other) && (one.isNumber() || other.isNumber())) return isLowest(one) ? -1 : 1;
         if (one.isNumber() != other.isNumber()) return one.isNumber() ? -1 : 1;
         if (one.isNumber()) return one.decimalValue().compareTo(other.decimalValue());
         return Arrays.compareUnsigned(

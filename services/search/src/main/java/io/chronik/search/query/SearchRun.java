@@ -159,6 +159,7 @@ final class SearchRun {
         status.put("building", !building.isEmpty());
         status.put("building_topics", building);
         status.put("removed_hits", removedHits);
+        if (scope.isIncomplete() || !building.isEmpty()) status.put("incomplete", true);
         if (!scope.warnings().isEmpty()) status.put("warnings", scope.warnings());
         return status;
     }

@@ -118,6 +118,7 @@ function Hits({ data, error }, { skip, mode }) {
     data.invalid &&
       Notice("warn", `Searched for the plain words, because the text is not a valid query: ${oneLine(data.invalid)}`),
     data.chronik?.building && Notice("warn", "The index is still being built, so records may be missing."),
+    ...(data.chronik?.warnings ?? []).map((warning) => Notice("warn", oneLine(warning))),
     p({ class: "soft", role: "status" }, `${found} · ${count(data.took)} ms`),
     hits.length > 0
       ? ol({ class: "stack hits", "aria-label": "Hits" }, hits.map(Hit))

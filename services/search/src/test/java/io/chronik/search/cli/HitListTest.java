@@ -20,4 +20,12 @@ class HitListTest {
                 """);
         assertThat(hits.warnings()).singleElement().asString().contains("still being built");
     }
+
+    @Test
+    void warningsOfTheNodeAreShownAsText() {
+        HitList hits = new HitList("""
+                {"hits":{"hits":[]},"chronik":{"building":false,"warnings":["one","two \\u001b[2J"]}}""");
+
+        assertThat(hits.warnings()).containsExactly("one", "two \\x1b[2J");
+    }
 }

@@ -226,6 +226,37 @@ class IndexesTest {
     }
 
     @Test
+    void indexThatWaitsForItsEndpointSaysSoAndAnotherAnalyzerEmbedsNothingAgain() throws IOException {
+        try (var endpoint = new LoopbackEndpoint()) {
+            // Given
+            settings = new IndexingSettings(1, Long.MAX_VALUE, Optional.of(endpoint.settings("one", 30_000)));
+            var vectors = Optional.of(new IndexSpec.Vectors("e", List.of("text"), Optional.empty(), "l2_norm"));
+            Uuid id = topics.create("e", 1).id();
+            specs = List.of(new IndexSpec("e", id, true, "standard", List.of(), vectors));
+            for (int i = 1; i <= 3; i++) topics.append("e", 0, 1, "k" + i, "{\"text\":\"" + "x".repeat(i) + "\"}");
+            awaitReady("e", 3);
+
+            // When
+            endpoint.status = _ -> 429;
+            topics.append("e", 0, 1, "k4", "{\"text\":\"xxxx\"}");
+
+            // Then
+            try (IndexView view = indexes.open("e")) {
+                assertThat(view.omissions()).anyMatch(omission -> omission.contains("behind the log"));
+            }
+            endpoint.status = _ -> 200;
+            awaitReady("e", 4);
+            endpoint.status = _ -> 429;
+            specs = List.of(new IndexSpec("e", id, true, "english", List.of(), vectors));
+            awaitReady("e", 4);
+            try (IndexView view = indexes.open("e")) {
+                Query nearest = view.vectors().orElseThrow().nearest(new float[] {3, 1}, 1, null);
+                assertThat(ranking(view.reader(), nearest)).startsWith("2 1.0", "1 0.5", "3 0.5");
+            }
+        }
+    }
+
+    @Test
     void longestVectorsAreIndexed() throws IOException {
         var vectors = new IndexSpec.Vectors("v", List.of(), Optional.empty(), "l2_norm");
         specs = List.of(

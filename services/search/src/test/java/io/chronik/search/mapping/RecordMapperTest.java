@@ -2,12 +2,15 @@ package io.chronik.search.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.schemas.connect.ConnectEnvelope;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -59,7 +62,7 @@ class RecordMapperTest {
         assertThat(record.skippedFields()).isEqualTo(2);
         assertThat(record.fields())
                 .extracting(IndexableField::name)
-                .containsExactly("l:_partition", "l:_offset", "t:_overflow");
+                .containsExactly("l:_partition", "l:_offset", "gap", "t:_overflow", "gap", "t:_overflow");
     }
 
     @Test
@@ -73,6 +76,22 @@ class RecordMapperTest {
         assertThat(fields("{\"later\":1}")).containsExactly("l:later");
         for (int i = 0; i < 20; i++) map(wide("g" + i + "_", 100));
         assertThat(mapper.mapping().fields()).hasSizeLessThanOrEqualTo(RecordMapper.MAX_FIELDS);
+    }
+
+    @Test
+    void embeddedTextHasNeitherBytesNorTheCopiesInAnEnvelope() {
+        var vectors = new IndexSpec.Vectors("e", List.of("note", "payload"), Optional.empty(), "cosine");
+        mapper = new RecordMapper(
+                new IndexSpec("t", Uuid.ONE_UUID, false, "standard", List.of(), Optional.of(vectors)), Mapping.EMPTY);
+        byte[] json = """
+                {"schema":{"type":"struct","fields":[{"field":"note","type":"string"},{"field":"blob","type":"bytes"}]},
+                 "payload":{"note":"red kettle","blob":"AAAA"}}""".getBytes(StandardCharsets.UTF_8);
+        ConnectEnvelope envelope = Objects.requireNonNull(ConnectEnvelope.read(json, 0, json.length));
+
+        var record = new RecordText(null, envelope.json(), false, List.of(), envelope.dataType(), Optional.empty());
+
+        assertThat(mapper.map(new RecordAddress(0, 0), 1, record).embeddedText())
+                .isEqualTo("red kettle");
     }
 
     @Test
@@ -121,10 +140,10 @@ class RecordMapperTest {
             Instant instant =
                     Instant.ofEpochSecond(random.nextLong(-1L << 34, 1L << 36), random.nextInt(1_000_000_000));
             ZoneOffset zone = ZoneOffset.ofTotalSeconds(random.nextInt(-48, 48) * 900);
-            assertThat(IsoDates.epochMs(instant.atOffset(zone).toString())).hasValue(instant.toEpochMilli());
+            assertThat(IsoDates.parse(instant.atOffset(zone).toString())).hasValue(instant);
         }
         for (String text : List.of("2026-02-30", "2026-01-01T25:00", "2026-01-01T10", "2026-01-01 and more"))
-            assertThat(IsoDates.epochMs(text)).as(text).isEmpty();
+            assertThat(IsoDates.parse(text)).as(text).isEmpty();
     }
 
     private static RecordMapper mapper(List<String> fields) {

@@ -29,7 +29,7 @@ class HitsTest {
                  'hits':{'total':{'value':1,'relation':'eq'},'max_score':1.0,'hits':[
                    {'_index':'t','_id':'2-0','_score':1.0,'_partition':2,'_offset':0,'_timestamp':5,'_key':'k',
                     '_headers':{'trace':'abc'},'_source':{'n':1.10,'x':'NaN'}}]},
-                 'chronik':{'building':true,'building_topics':['t'],'removed_hits':0}}"""));
+                 'chronik':{'building':true,'building_topics':['t'],'removed_hits':0,'incomplete':true}}"""));
         assertThat(topics.reply("", "t").json()).contains("1.10");
     }
 

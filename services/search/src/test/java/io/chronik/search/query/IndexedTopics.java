@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.SchemaCache;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.IndexView;
@@ -53,6 +54,7 @@ final class IndexedTopics implements IndexView.Source {
     final Map<String, float[]> embeddings = new HashMap<>();
     int openViews;
 
+    private final RecordDecoder decoder = new RecordDecoder(log.registry(), new SchemaCache(), () -> 0);
     private final Map<String, Topic> topics = new HashMap<>();
     private final AtomicLong clockMs = new AtomicLong(NOW_MS);
     private final Searches searches = new Searches(this, () -> Instant.ofEpochMilli(clockMs.getAndAdd(tickMs.get())));
@@ -157,8 +159,8 @@ final class IndexedTopics implements IndexView.Source {
         void appendBatch(int partition, SimpleRecord... records) {
             log.append(source.name(), partition, records);
             for (SimpleRecord record : records) {
-                var text = RecordText.decode(
-                        RecordDecoder.NONE, source.name(), record.key(), record.value(), List.of(record.headers()));
+                var text = RecordText.typed(
+                        decoder, source.name(), record.key(), record.value(), List.of(record.headers()));
                 MappedRecord mapped =
                         mapper.map(new RecordAddress(partition, ends[partition]++), record.timestamp(), text);
                 List<IndexableField> fields = new ArrayList<>(mapped.fields());

@@ -1,5 +1,6 @@
 package io.chronik.search.query.aggregation;
 
+import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Dates;
 import io.chronik.search.query.request.Element;
@@ -51,21 +52,35 @@ final class AggregationContext {
         List<ValueType> types = ValueType.of(field, scope.reader());
         if (options.has("missing")) {
             ValueType fallback = options.get("missing").isNumber() ? ValueType.LONG : ValueType.KEYWORD;
-            return List.of(column(field, types.isEmpty() ? fallback : types.getFirst(), options));
+            ValueType type = types.isEmpty() ? fallback : types.getFirst();
+            scope.onType(field, type);
+            return List.of(column(field, type, options));
         }
         // Once a field has other strings, those that look like dates are keywords too.
-        ValueType duplicate =
-                types.indexOf(ValueType.DATE) < types.indexOf(ValueType.KEYWORD) && types.contains(ValueType.DATE)
-                        ? ValueType.KEYWORD
-                        : ValueType.DATE;
-        boolean hasBoth = types.contains(ValueType.DATE) && types.contains(ValueType.KEYWORD);
-        return types.stream()
-                .filter(type -> !hasBoth || type != duplicate)
-                .map(type -> column(field, type, options))
-                .toList();
+        boolean datesAreKeywords = types.contains(ValueType.KEYWORD)
+                && types.indexOf(ValueType.KEYWORD) < types.indexOf(ValueType.DATE)
+                && scope.topics().stream().allMatch(topic -> topic.coverage().otherThan(field, ValueType.KEYWORD) == 0);
+        var skipped =
+                new KeywordColumn.Skipped(field.hasNumbers(), types.contains(ValueType.DATE) && !datesAreKeywords);
+        List<Column> all = new ArrayList<>();
+        for (ValueType type : types) {
+            if (type == ValueType.DATE && datesAreKeywords) continue;
+            scope.onValues(field, type);
+            if (type == ValueType.DATE
+                    && field.documents(FieldKind.NANOS, scope.reader()) > 0
+                    && !options.name().equals("value_count"))
+                scope.warnIncomplete("The times in " + Element.quote(field.path())
+                        + " that are within one millisecond were counted as one value.");
+            all.add(
+                    type == ValueType.KEYWORD
+                            ? keywords(field, Optional.empty(), skipped)
+                            : column(field, type, options));
+        }
+        if (types.isEmpty()) scope.onValues(field, ValueType.KEYWORD);
+        return all;
     }
 
-    /// The numbers, dates or booleans of the `field`. Its strings count as missing.
+    /// The numbers, dates or booleans of the `field`. Its other values count as missing.
     ///
     /// @param preferred the type to take if the field has it, or has no type
     Column numericColumn(Element options, ValueType preferred) throws IOException {
@@ -76,7 +91,10 @@ final class AggregationContext {
             throw SearchRefused.invalid("The field [" + field.name() + "] holds strings, and the aggregation ["
                     + options.name() + "] needs numbers or dates.");
         }
-        return column(field, types.isEmpty() || types.contains(preferred) ? preferred : types.getFirst(), options);
+        ValueType type = types.isEmpty() || types.contains(preferred) ? preferred : types.getFirst();
+        scope.onType(field, type);
+        if (type == ValueType.LONG) scope.onDoubles(field);
+        return column(field, type, options);
     }
 
     void countAggregation() {
@@ -121,13 +139,16 @@ final class AggregationContext {
         return scope.field(name);
     }
 
+    private Column keywords(FieldRef field, Optional<String> missing, KeywordColumn.Skipped skipped) {
+        return columns.computeIfAbsent(
+                List.of(field.path(), missing, skipped),
+                _ -> new KeywordColumn(scope, field.path(), missing, skipped, () -> matches));
+    }
+
     private Column column(FieldRef field, ValueType type, Element options) {
         Optional<Element> missing = options.find("missing");
-        if (type == ValueType.KEYWORD) {
-            Optional<String> text = missing.map(Element::text);
-            return columns.computeIfAbsent(
-                    List.of(field.path(), text), _ -> new KeywordColumn(scope, field.path(), text, () -> matches));
-        }
+        if (type == ValueType.KEYWORD)
+            return keywords(field, missing.map(Element::text), new KeywordColumn.Skipped(false, false));
         boolean needsFraction = type == ValueType.LONG
                 && missing.isPresent()
                 && Numbers.exactLong(missing.get().number()).isEmpty();

@@ -1,6 +1,8 @@
 package io.chronik.search.query.aggregation;
 
+import io.chronik.search.mapping.ExactNumbers;
 import io.chronik.search.mapping.FieldKind;
+import io.chronik.search.mapping.IsoDates;
 import io.chronik.search.query.scope.SearchScope;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
@@ -31,14 +33,25 @@ final class KeywordColumn extends Column {
     private static final int FEW_STRINGS = 2_048;
 
     private final Optional<String> missing;
+    private final Skipped skipped;
     private final Supplier<DocSet> matches;
+    private final List<FixedBitSet> needed = new ArrayList<>();
     /// One for each segment, and a last one for [#missing].
     private final List<IOFunction<Long, BytesRef>> dictionaries = new ArrayList<>();
     private @Nullable OrdinalMap positions;
 
-    KeywordColumn(SearchScope scope, String path, Optional<String> missing, Supplier<DocSet> matches) {
+    /// The strings that another column has as its values.
+    record Skipped(boolean numbers, boolean dates) {
+        boolean includes(String text) {
+            return (numbers && ExactNumbers.isQuotedNumber(text))
+                    || (dates && IsoDates.parse(text).isPresent());
+        }
+    }
+
+    KeywordColumn(SearchScope scope, String path, Optional<String> missing, Skipped skipped, Supplier<DocSet> matches) {
         super(scope, path, ValueType.KEYWORD, Optional.empty());
         this.missing = missing;
+        this.skipped = skipped;
         this.matches = matches;
     }
 
@@ -50,7 +63,11 @@ final class KeywordColumn extends Column {
                 : all.getGlobalOrds(dictionaries.size() - 1).get(0);
         scan(docs, missing.map(_ -> -1L), segment -> {
             LongValues inScope = all.getGlobalOrds(segment.ord);
-            return (doc, ord) -> visitor.visit(doc, ord < 0 ? missingValue : inScope.get(ord));
+            FixedBitSet kept = needed.get(segment.ord);
+            return (doc, ord) -> {
+                if (ord < 0) visitor.visit(doc, missingValue);
+                else if (kept.get((int) ord)) visitor.visit(doc, inScope.get(ord));
+            };
         });
     }
 
@@ -70,7 +87,6 @@ final class KeywordColumn extends Column {
 
     private OrdinalMap positions() throws IOException {
         if (positions != null) return positions;
-        List<FixedBitSet> needed = new ArrayList<>();
         for (LeafReaderContext segment : scope.reader().leaves()) {
             SortedSetDocValues strings = DocValues.getSortedSet(segment.reader(), FieldKind.KEYWORD.luceneName(path));
             dictionaries.add(strings::lookupOrd);
@@ -84,6 +100,7 @@ final class KeywordColumn extends Column {
                 return (_, ord) -> ords.set((int) ord);
             });
         }
+        if (skipped.numbers() || skipped.dates()) dropSkipped();
         dictionaries.add(_ -> new BytesRef(missing.orElseThrow()));
         needed.add(new FixedBitSet(1));
         if (missing.isPresent()) needed.getLast().set(0);
@@ -93,6 +110,18 @@ final class KeywordColumn extends Column {
         long[] sizes = needed.stream().mapToLong(FixedBitSet::cardinality).toArray();
         positions = OrdinalMap.build(null, strings, sizes, PackedInts.DEFAULT);
         return positions;
+    }
+
+    private void dropSkipped() throws IOException {
+        for (int segment = 0; segment < needed.size(); segment++) {
+            FixedBitSet ords = needed.get(segment);
+            for (int ord = 0; ord < ords.length(); ord++) {
+                if (ord % FEW_STRINGS == 0) scope.deadline().check();
+                if (ords.get(ord)
+                        && skipped.includes(
+                                dictionaries.get(segment).apply((long) ord).utf8ToString())) ords.clear(ord);
+            }
+        }
     }
 
     /// Has only the methods that [OrdinalMap] calls.

@@ -4,8 +4,10 @@ import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Glob;
+import io.chronik.search.query.scope.Coverage;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.TopicIndex;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,8 @@ final class FieldSelection {
     /// A pattern skips these, or a number in the search box would also find the records with that offset.
     private static final Set<String> POSITIONS = Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP);
 
+    private final Coverage coverage;
+    private final List<String> patterns = new ArrayList<>();
     private final Map<String, Selected> fields = new LinkedHashMap<>();
 
     /// @param isLenient whether a value that does not fit the field is no error
@@ -29,6 +33,7 @@ final class FieldSelection {
     /// An empty list selects all fields.
     FieldSelection(TopicIndex topic, List<Element> entries, boolean isLenient) {
         Glob.checkCount(entries);
+        coverage = topic.coverage();
         for (Element entry : entries.isEmpty() ? List.of(new Element("fields", "*")) : entries) {
             String text = entry.text();
             int caret = text.lastIndexOf('^');
@@ -39,13 +44,16 @@ final class FieldSelection {
                 fields.put(name, new Selected(topic.field(name), boost, isLenient));
                 continue;
             }
+            patterns.add(name);
             Mapping mapping = topic.view().mapping();
             for (String path : mapping.fields().keySet()) {
+                // Otherwise a word in an envelope could score twice.
+                if (mapping.copiedPaths().contains(path) && pattern.matches(Mapping.PAYLOAD + path)) continue;
                 String match = pattern.matches(path) || !mapping.has(path, FieldKind.KEYWORD)
                         ? path
                         : path + FieldRef.KEYWORD_SUFFIX;
                 if (pattern.matches(match) && !POSITIONS.contains(path))
-                    fields.computeIfAbsent(match, _ -> new Selected(topic.field(match), boost, true));
+                    fields.computeIfAbsent(match, _ -> new Selected(topic.knownField(match), boost, true));
             }
         }
     }
@@ -56,6 +64,11 @@ final class FieldSelection {
 
     /// Scores a document with its best field, plus `tieBreaker` times the others.
     Query search(float tieBreaker, FieldQuery query) {
+        for (String pattern : patterns) {
+            // The words of the fields beyond the limits are in a field of their own.
+            if (new Glob(pattern).matches(Mapping.OVERFLOW)) coverage.onValues();
+            else coverage.onPattern(pattern);
+        }
         return Queries.bestOf(
                 fields.values().stream()
                         .map(each -> Queries.boosted(query.of(each.field(), each.isLenient()), each.boost()))

@@ -61,6 +61,8 @@ final class KnnClause {
         int candidates = clause.integer("num_candidates", Math.min(MAX_CANDIDATES, k + k / 2), 1, MAX_CANDIDATES);
         Optional<VectorField> field = field(clause.find("field").map(Element::text));
         if (field.isEmpty()) return Queries.NONE;
+        topic.coverage().onValues();
+        topic.coverage().onVectors();
         double minScore = clause.find("similarity")
                 .map(similarity -> score(field.get(), similarity.number().doubleValue()))
                 .orElse(0.0);

@@ -106,7 +106,7 @@ public final class QueryCompiler {
         FieldRef field = topic.field(clause.field());
         Element value = options.get("value");
         Query query = options.flag("case_insensitive", false) && field.hasStrings()
-                ? texts.pattern(field, StringPattern.literal(value.text()), true)
+                ? texts.pattern(field, StringPattern.literal(value.text()), true, false)
                 : texts.term(field, value);
         return boosted(query, options);
     }
@@ -140,7 +140,9 @@ public final class QueryCompiler {
         StringPattern pattern = StringPattern.prefix(value.text());
         boolean ignoresCase = options.flag("case_insensitive", false);
         return boosted(
-                field.hasStrings() ? texts.pattern(field, pattern, ignoresCase) : values.mismatch(field, value, false),
+                field.hasStrings()
+                        ? texts.pattern(field, pattern, ignoresCase, false)
+                        : values.mismatch(field, value, false),
                 options);
     }
 

@@ -2,11 +2,13 @@ package io.chronik.search.query.clause;
 
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
+import io.chronik.search.mapping.Mapping;
 import io.chronik.search.query.request.Deadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
 import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -76,6 +78,7 @@ final class TextQueries {
     Query term(FieldRef field, Element value) {
         String text = value.text();
         Query word = field.has(FieldKind.TEXT) ? word(field, new BytesRef(text)) : Queries.NONE;
+        if (field.has(FieldKind.TEXT) && !isOneWord(text)) checkWhole(field, text);
         Query whole = field.has(FieldKind.TEXT) && isOneWord(text) ? Queries.NONE : keyword(field, text);
         return Queries.bestOf(List.of(word, whole, values.equalTo(field, value, false)), 0);
     }
@@ -88,6 +91,9 @@ final class TextQueries {
             queries.add(new TermInSetQuery(
                     field.lucene(FieldKind.TEXT),
                     texts.stream().map(BytesRef::new).toList()));
+        }
+        for (String text : texts) {
+            if (field.isProse() ? !isOneWord(text) : text.length() > Mapping.MAX_KEYWORD_CHARS) checkWhole(field, text);
         }
         if (texts.size() <= MAX_LOOKUPS) {
             for (String text : texts) {
@@ -102,8 +108,15 @@ final class TextQueries {
         return Queries.constant(queries);
     }
 
+    /// Warns if the index cannot tell whether a record has exactly this string.
+    private void checkWhole(FieldRef field, String text) {
+        if (field.isProse() || text.length() > Mapping.MAX_KEYWORD_CHARS)
+            topic.coverage().onWholeStrings(field);
+    }
+
     /// Matches indexed words, and also whole values.
-    Query pattern(FieldRef field, StringPattern pattern, boolean ignoresCase) {
+    Query pattern(FieldRef field, StringPattern pattern, boolean ignoresCase, boolean isLenient) {
+        if (!isLenient) checkPattern(field, pattern);
         List<Query> queries = new ArrayList<>();
         for (FieldKind kind : List.of(FieldKind.TEXT, FieldKind.KEYWORD)) {
             if (field.has(kind)) queries.add(automaton(field, kind, pattern, ignoresCase));
@@ -116,11 +129,21 @@ final class TextQueries {
     Query wildcard(FieldRef field, StringPattern pattern, boolean isLenient) {
         String text = pattern.text();
         if (!field.hasStrings()) return values.mismatch(field, new Element(field.name(), text), isLenient);
-        if (!field.has(FieldKind.TEXT)) return pattern(field, pattern, false);
-        if (!text.codePoints().allMatch(c -> Character.isLetterOrDigit(c) || c == '*' || c == '?'))
-            return pattern(field, pattern, true);
+        if (!field.has(FieldKind.TEXT)) return pattern(field, pattern, false, isLenient);
+        if (!fitsOneWord(pattern)) return pattern(field, pattern, true, isLenient);
+        if (!isLenient) checkPattern(field, pattern);
         String normalized = topic.view().analyzer().normalize("", text).utf8ToString();
         return automaton(field, FieldKind.TEXT, new StringPattern(normalized), true);
+    }
+
+    private static boolean fitsOneWord(StringPattern pattern) {
+        return pattern.text().codePoints().allMatch(c -> Character.isLetterOrDigit(c) || c == '*' || c == '?');
+    }
+
+    private void checkPattern(FieldRef field, StringPattern pattern) {
+        topic.coverage().onType(field, ValueType.KEYWORD);
+        if (!field.has(FieldKind.TEXT) || !fitsOneWord(pattern))
+            topic.coverage().onWholeStrings(field);
     }
 
     private Query automaton(FieldRef field, FieldKind kind, StringPattern pattern, boolean ignoresCase) {
@@ -193,6 +216,7 @@ final class TextQueries {
     }
 
     private Query keyword(FieldRef field, String value) {
+        if (!field.has(FieldKind.TEXT)) checkWhole(field, value);
         if (!field.has(FieldKind.KEYWORD)) return Queries.NONE;
         budget.spend();
         return FieldQueries.keyword(topic.view().analyzer(), field.path(), value);

@@ -1,7 +1,9 @@
 package io.chronik.search.query.clause;
 
+import io.chronik.search.mapping.ExactNumbers;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
+import io.chronik.search.mapping.IsoDates;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Dates;
@@ -11,15 +13,19 @@ import io.chronik.search.query.request.Numbers;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.HitIds;
 import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -37,6 +43,9 @@ import org.apache.lucene.util.NumericUtils;
 /// Queries for whole values: numbers, dates, booleans and keywords. All have constant scores. A field whose records
 /// disagree about its type is searched in every type that the value can have.
 record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
+    /// Stands for infinity among finite numbers.
+    private static final BigDecimal HUGE = BigDecimal.TEN.pow(1_200);
+
     /// Matches the value as a number, a date or a boolean.
     ///
     /// @param isLenient whether a value that does not fit the field matches nothing, rather than being an error
@@ -44,8 +53,10 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         if (field.name().equals(FieldRef.ID)) return ids(List.of(value));
         if (field.name().equals(FieldRef.INDEX) && field.kinds().isEmpty())
             return new Glob(value.text()).matches(topic.view().topic()) ? MatchAllDocsQuery.INSTANCE : Queries.NONE;
-        List<Query> typed = typed(field, Bounds.exactly(value), defaultDates);
-        return typed.isEmpty() ? mismatch(field, value, isLenient || field.hasStrings()) : Queries.constant(typed);
+        Bounds bounds = Bounds.exactly(value);
+        return typeOf(field, bounds, defaultDates)
+                .map(type -> typed(field, type, bounds, defaultDates))
+                .orElseGet(() -> mismatch(field, value, isLenient || field.hasStrings()));
     }
 
     /// Like [#equalTo] for each value, with one clause for all numbers.
@@ -58,13 +69,18 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
             if (number.isPresent()) numbers.add(number.get());
             else queries.add(equalTo(field, value, false));
         }
-        if (field.has(FieldKind.LONG))
-            queries.add(set(field, FieldKind.LONG, numbers.stream().flatMapToLong(n -> Numbers.exactLong(n).stream())));
-        if (field.has(FieldKind.DOUBLE)) {
-            queries.add(set(
-                    field,
-                    FieldKind.DOUBLE,
-                    numbers.stream().mapToLong(n -> NumericUtils.doubleToSortableLong(n.doubleValue() + 0.0))));
+        queries.add(set(field, FieldKind.LONG, numbers.stream().flatMapToLong(n -> Numbers.exactLong(n).stream())));
+        queries.add(set(
+                field,
+                FieldKind.DOUBLE,
+                numbers.stream()
+                        .filter(n -> ExactNumbers.compare(n.doubleValue(), n) == 0)
+                        .mapToLong(n -> sortable(n.doubleValue()))));
+        if (!numbers.isEmpty() && has(field, FieldKind.DECIMAL)) {
+            budget.spend();
+            queries.add(SortedSetDocValuesField.newSlowSetQuery(
+                    field.lucene(FieldKind.DECIMAL),
+                    numbers.stream().map(ExactNumbers::sortable).toList()));
         }
         return Queries.constant(queries);
     }
@@ -73,17 +89,22 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         if (bounds.ends().isEmpty()) return exists(field.name());
         Optional<BytesRef> lower = bounds.lower().map(end -> new BytesRef(end.text()));
         Optional<BytesRef> upper = bounds.upper().map(end -> new BytesRef(end.text()));
-        List<Query> typed = typed(field, bounds, dates);
-        if (!typed.isEmpty()) return Queries.constant(typed);
+        if (field.path().equals(Mapping.OVERFLOW)) topic.coverage().onPattern("*");
+        Optional<ValueType> type = typeOf(field, bounds, dates);
+        if (type.isPresent()) {
+            if (!isLenient) topic.coverage().onType(field, type.get());
+            return typed(field, type.get(), bounds, dates);
+        }
         if (!field.hasStrings()) {
             Element unfit = bounds.ends().stream()
-                    .filter(end -> typed(field, Bounds.exactly(end), dates).isEmpty())
+                    .filter(end -> typeOf(field, Bounds.exactly(end), dates).isEmpty())
                     .findFirst()
                     .orElse(bounds.ends().getFirst());
             return mismatch(field, unfit, isLenient);
         }
         if (field.isProse() && isLenient) return Queries.NONE;
         field.requireWholeStrings();
+        if (!isLenient) warnOfStrings(field, bounds, dates);
         budget.spend();
         return SortedSetDocValuesField.newSlowRangeQuery(
                 field.lucene(FieldKind.KEYWORD),
@@ -93,19 +114,37 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
                 bounds.includesUpper());
     }
 
+    private void warnOfStrings(FieldRef field, Bounds bounds, Dates dates) {
+        topic.coverage().onType(field, ValueType.KEYWORD);
+        topic.coverage().onWholeStrings(field);
+        boolean hasQuotedNumbers = has(field, FieldKind.LONG) || has(field, FieldKind.DOUBLE);
+        for (Element end : bounds.ends()) {
+            boolean isDateMath = (end.text().startsWith("now") || end.text().contains("||"))
+                    && dates.parse(end, false).isPresent();
+            if (isDateMath || (hasQuotedNumbers && ExactNumbers.isQuotedNumber(end.text())))
+                topic.coverage()
+                        .warn("The field " + Element.quote(field.name()) + " holds strings, so they were compared with "
+                                + Element.quote(end.text()) + " in alphabetical order.");
+        }
+    }
+
     /// An object exists if one of its fields does.
     Query exists(String name) {
         if (name.equals(FieldRef.ID) || name.equals(FieldRef.INDEX)) return MatchAllDocsQuery.INSTANCE;
+        topic.coverage().onPattern(name);
+        topic.coverage().onPattern(name + ".*");
         Glob self = new Glob(name);
         Glob children = new Glob(name + ".*");
         Set<FieldRef> fields = new LinkedHashSet<>(List.of(topic.field(name)));
         for (String path : topic.view().mapping().fields().keySet()) {
-            if (self.matches(path) || children.matches(path)) fields.add(topic.field(path));
+            if (self.matches(path) || children.matches(path)) fields.add(topic.knownField(path));
         }
         List<Query> queries = new ArrayList<>();
         for (FieldRef field : fields) {
-            for (FieldKind kind : field.kinds()) {
+            for (FieldKind kind : FieldRef.stored(field.kinds())) {
                 if (kind == FieldKind.KEYWORD && field.has(FieldKind.TEXT)) continue;
+                if (!field.has(kind) && !has(field, kind)) continue;
+                if (kind == FieldKind.KEYWORD) topic.coverage().onWholeStrings(field);
                 budget.spend();
                 queries.add(new FieldExistsQuery(field.lucene(kind)));
             }
@@ -141,7 +180,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
 
     private Query set(FieldRef field, FieldKind kind, LongStream values) {
         long[] sorted = values.sorted().toArray();
-        if (sorted.length == 0) return Queries.NONE;
+        if (sorted.length == 0 || !has(field, kind)) return Queries.NONE;
         budget.spend();
         // The range uses the skip index.
         return Queries.allOf(
@@ -149,28 +188,53 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
                 SortedNumericDocValuesField.newSlowSetQuery(field.lucene(kind), sorted));
     }
 
-    /// A query for each kind of the field, other than strings, that both bounds fit.
-    private List<Query> typed(FieldRef field, Bounds bounds, Dates dates) {
-        List<Query> queries = new ArrayList<>();
+    /// The type of the field, other than strings, that both bounds fit. `DOUBLE` stands for all numbers.
+    private static Optional<ValueType> typeOf(FieldRef field, Bounds bounds, Dates dates) {
         List<Element> ends = bounds.ends();
         if (field.hasNumbers()
-                && ends.stream().allMatch(end -> Numbers.parse(end.text()).isPresent())) {
-            if (field.has(FieldKind.LONG))
-                queries.add(integers(field, FieldKind.LONG, bounds, (end, _) -> end.number()));
-            if (field.has(FieldKind.DOUBLE)) queries.add(doubles(field, bounds));
-        } else if (field.has(FieldKind.DATE)
-                && ends.stream().allMatch(end -> dates.parse(end, true).isPresent())) {
-            queries.add(integers(
-                    field, FieldKind.DATE, bounds, (end, roundUp) -> BigDecimal.valueOf(dates.require(end, roundUp))));
-        } else if (field.has(FieldKind.BOOLEAN)
-                && ends.stream().allMatch(end -> end.text().matches("true|false"))) {
-            queries.add(integers(
+                && ends.stream()
+                        .allMatch(end -> Numbers.parse(end.text()).isPresent()
+                                || ExactNumbers.nonFinite(end.text()).isPresent()))
+            return Optional.of(ValueType.DOUBLE);
+        if (field.has(FieldKind.DATE)
+                && ends.stream().allMatch(end -> dates.parse(end, true).isPresent()))
+            return Optional.of(ValueType.DATE);
+        if (field.has(FieldKind.BOOLEAN)
+                && ends.stream().allMatch(end -> end.text().matches("true|false")))
+            return Optional.of(ValueType.BOOLEAN);
+        return Optional.empty();
+    }
+
+    private Query typed(FieldRef field, ValueType type, Bounds bounds, Dates dates) {
+        if (type == ValueType.BOOLEAN)
+            return Queries.constant(List.of(integers(
                     field,
                     FieldKind.BOOLEAN,
                     bounds,
-                    (end, _) -> BigDecimal.valueOf(end.text().equals("true") ? 1 : 0)));
+                    (end, _) -> BigDecimal.valueOf(end.text().equals("true") ? 1 : 0))));
+        if (type == ValueType.DATE) {
+            BiFunction<Element, Boolean, BigDecimal> ms = (end, roundUp) -> epochMs(dates.requireInstant(end, roundUp));
+            return Queries.constant(List.of(
+                    integers(field, FieldKind.DATE, bounds, ms),
+                    integers(field, FieldKind.NANOS, bounds, ms.andThen(time -> time.movePointRight(6)))));
         }
-        return queries;
+        return Queries.constant(List.of(
+                integers(field, FieldKind.LONG, bounds, (end, _) -> finite(end)),
+                doubles(field, bounds),
+                decimals(field, bounds)));
+    }
+
+    /// With the precision that the index has for such a time.
+    private static BigDecimal epochMs(Instant time) {
+        BigDecimal whole = BigDecimal.valueOf(time.toEpochMilli());
+        return IsoDates.fitsNanos(time)
+                ? whole.add(BigDecimal.valueOf(time.get(ChronoField.NANO_OF_SECOND) % 1_000_000, 6))
+                : whole;
+    }
+
+    private static BigDecimal finite(Element end) {
+        if (ExactNumbers.nonFinite(end.text()).isEmpty()) return end.number();
+        return end.text().startsWith("-") ? HUGE.negate() : HUGE;
     }
 
     /// @param parser takes an end, and whether to round it up
@@ -195,14 +259,51 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         return min.compareTo(max) > 0 ? Queries.NONE : between(field, kind, min.longValue(), max.longValue());
     }
 
+    /// As in SQL, NaN is greater than all other numbers.
     private Query doubles(FieldRef field, Bounds bounds) {
-        double min = bounds.lower().map(end -> end.number().doubleValue()).orElse(Double.NEGATIVE_INFINITY);
-        double max = bounds.upper().map(end -> end.number().doubleValue()).orElse(Double.POSITIVE_INFINITY);
         return between(
                 field,
                 FieldKind.DOUBLE,
-                NumericUtils.doubleToSortableLong((bounds.includesLower() ? min : Math.nextUp(min)) + 0.0),
-                NumericUtils.doubleToSortableLong((bounds.includesUpper() ? max : Math.nextDown(max)) + 0.0));
+                bounds.lower()
+                        .map(end -> firstDouble(end, bounds.includesLower(), 1))
+                        .orElse(Long.MIN_VALUE),
+                bounds.upper()
+                        .map(end -> firstDouble(end, bounds.includesUpper(), -1))
+                        .orElse(Long.MAX_VALUE));
+    }
+
+    /// The doc value that is nearest to the end within the range.
+    ///
+    /// @param inwards 1 for the lower end, and -1 for the upper one
+    private static long firstDouble(Element end, boolean isIncluded, int inwards) {
+        OptionalDouble special = ExactNumbers.nonFinite(end.text());
+        double nearest = special.orElseGet(() -> end.number().doubleValue());
+        int side = special.isPresent() ? 0 : ExactNumbers.compare(nearest, end.number());
+        return sortable(nearest) + (side == inwards || (side == 0 && isIncluded) ? 0 : inwards);
+    }
+
+    private static long sortable(double number) {
+        return NumericUtils.doubleToSortableLong(number + 0.0);
+    }
+
+    private Query decimals(FieldRef field, Bounds bounds) {
+        if (!has(field, FieldKind.DECIMAL)) return Queries.NONE;
+        budget.spend();
+        return SortedSetDocValuesField.newSlowRangeQuery(
+                field.lucene(FieldKind.DECIMAL),
+                bounds.lower().map(end -> ExactNumbers.sortable(finite(end))).orElse(null),
+                bounds.upper().map(end -> ExactNumbers.sortable(finite(end))).orElse(null),
+                bounds.includesLower(),
+                bounds.includesUpper());
+    }
+
+    /// Whether the index has such doc values. The mapping does not list all of them.
+    private boolean has(FieldRef field, FieldKind kind) {
+        try {
+            return field.documents(kind, topic.view().reader()) > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Query between(FieldRef field, FieldKind kind, long min, long max) {
@@ -211,6 +312,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
             String name = field.lucene(kind);
             // A number in the search box is compared with every numeric field, and most are far from it.
             if (min > max
+                    || !has(field, kind)
                     || min > DocValuesSkipper.globalMaxValue(reader, name)
                     || max < DocValuesSkipper.globalMinValue(reader, name)) return Queries.NONE;
         } catch (IOException e) {

@@ -44,10 +44,14 @@ public final class HitFormat {
             record.headers().forEach(header -> headers.put(header.getKey(), header.getValue()));
             if (!headers.isEmpty()) hit.put(Mapping.HEADERS, headers);
             if (record.isUndecodable()) hit.put("_undecodable", true);
-            if (!source.isEnabled() && words.isEmpty()) return;
-            HitDocument document = HitDocument.of(record);
-            if (source.isEnabled()) hit.put("_source", source.apply(document.source()));
-            words.map(wanted -> highlight(document, wanted))
+
+            if (source.isEnabled())
+                hit.put("_source", source.apply(HitDocument.of(record).source()));
+            // The query names the fields of the typed form.
+            words.map(wanted -> highlight(
+                            HitDocument.of(RecordText.typed(
+                                    decoder, index.topic(), cursor.key(), cursor.value(), cursor.headers())),
+                            wanted))
                     .filter(fields -> !fields.isEmpty())
                     .ifPresent(fields -> hit.put("highlight", fields));
         };

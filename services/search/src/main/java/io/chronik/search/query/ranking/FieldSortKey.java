@@ -48,6 +48,7 @@ record FieldSortKey(
         }
         ValueType type =
                 ValueType.of(field, scope.reader()).stream().findFirst().orElse(ValueType.KEYWORD);
+        scope.onType(field, type);
         if (options.has("format") && type != ValueType.DATE && !field.kinds().isEmpty())
             throw options.get("format").invalid("applies to dates only");
         boolean isDescending = options.choice("order", "asc", "desc").equals("desc");

@@ -1,14 +1,17 @@
 package io.chronik.search.query.ranking;
 
+import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.SearchScope;
 import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.lucene.index.DocValuesSkipper;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.search.IndexSearcher;
@@ -90,6 +93,36 @@ public final class SortOrder {
     /// @param queries one for each topic of the scope
     /// @param matches the documents that they match
     public List<Row> first(int size, List<Query> queries, FixedBitSet matches) throws IOException {
+        boolean[] isRounded = new boolean[keys.size()];
+        boolean mayTie = false;
+        for (int i = 0; i < isRounded.length; i++) {
+            isRounded[i] = keys.get(i) instanceof FieldSortKey key
+                    && key.type() == ValueType.DATE
+                    && DocValuesSkipper.globalDocCount(scope.reader(), FieldKind.NANOS.luceneName(key.path())) > 0;
+            mayTie |= isRounded[i];
+        }
+        if (!mayTie) return collect(size, queries, matches);
+        List<Row> rows = collect(size + 1, queries, matches);
+        for (int row = 1; row < rows.size(); row++) warnOfTie(rows.get(row - 1), rows.get(row), isRounded);
+        return rows.subList(0, Math.min(size, rows.size()));
+    }
+
+    private void warnOfTie(Row left, Row right, boolean[] isRounded) {
+        for (int i = 0;
+                i < keys.size()
+                        && keys.get(i)
+                                        .compare(
+                                                left.values().get(i),
+                                                right.values().get(i))
+                                == 0;
+                i++) {
+            if (isRounded[i] && left.values().get(i) != null && keys.get(i) instanceof FieldSortKey key)
+                scope.warnIncomplete("The times in " + Element.quote(key.path())
+                        + " were sorted by their milliseconds, so hits within one millisecond may be out of order.");
+        }
+    }
+
+    private List<Row> collect(int size, List<Query> queries, FixedBitSet matches) throws IOException {
         List<Row> rows = new ArrayList<>();
         if (size == 0) return rows;
         Map<TopicIndex, Weight> weights = new HashMap<>();

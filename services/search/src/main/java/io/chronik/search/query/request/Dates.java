@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,26 +63,31 @@ public final class Dates {
         return zone;
     }
 
+    /// Milliseconds since the epoch, rounded down.
     public long require(Element date, boolean roundUp) {
+        return requireInstant(date, roundUp).toEpochMilli();
+    }
+
+    public Instant requireInstant(Element date, boolean roundUp) {
         return parse(date, roundUp)
                 .orElseThrow(() -> date.invalid("must be a date in the format "
                         + Element.quote(String.join("||", formats)) + ", but is " + Element.quote(date.text())));
     }
 
-    /// Milliseconds since the epoch, or empty if the value is not a date.
+    /// Empty if the value is not a date.
     ///
-    /// @param roundUp whether a rounded date, or one without a time, stands for its last millisecond
-    public OptionalLong parse(Element date, boolean roundUp) {
+    /// @param roundUp whether a rounded date, or one without a time, stands for its last nanosecond
+    public Optional<Instant> parse(Element date, boolean roundUp) {
         String text = date.text();
-        if (text.length() > MAX_CHARS) return OptionalLong.empty();
+        if (text.length() > MAX_CHARS) return Optional.empty();
         try {
-            if (text.startsWith("now")) return calculate(nowMs, text.substring(3), roundUp);
+            if (text.startsWith("now")) return calculate(Instant.ofEpochMilli(nowMs), text.substring(3), roundUp);
             int bars = text.indexOf("||");
             if (bars < 0) return parsePlain(text, date.isNumber(), roundUp);
-            OptionalLong anchor = parsePlain(text.substring(0, bars), false, false);
-            return anchor.isEmpty() ? anchor : calculate(anchor.getAsLong(), text.substring(bars + 2), roundUp);
+            Optional<Instant> anchor = parsePlain(text.substring(0, bars), false, false);
+            return anchor.isEmpty() ? anchor : calculate(anchor.get(), text.substring(bars + 2), roundUp);
         } catch (DateTimeException | ArithmeticException _) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 
@@ -99,26 +103,28 @@ public final class Dates {
         }
     }
 
-    private OptionalLong parsePlain(String text, boolean isNumber, boolean roundUp) {
+    private Optional<Instant> parsePlain(String text, boolean isNumber, boolean roundUp) {
         for (String format : formats) {
             if (format.equals("epoch_millis") || format.equals("epoch_second")) {
                 int digits = format.equals("epoch_second") ? 3 : 0;
                 Optional<BigDecimal> number = Numbers.parse(text);
                 if (number.isPresent())
-                    return OptionalLong.of(Numbers.saturated(number.get().movePointRight(digits)));
+                    return Optional.of(
+                            Instant.ofEpochMilli(Numbers.saturated(number.get().movePointRight(digits))));
             } else if (!isNumber || patterns.containsKey(format)) {
                 try {
-                    return OptionalLong.of(
-                            epochMs(patterns.getOrDefault(format, ISO_PARSER).parse(text), roundUp));
+                    DateTimeFormatter pattern = patterns.get(format);
+                    return Optional.of(instant(
+                            pattern == null ? ISO_PARSER.parse(text.replace(' ', 'T')) : pattern.parse(text), roundUp));
                 } catch (DateTimeException _) {
                     // The next format may fit.
                 }
             }
         }
-        return OptionalLong.empty();
+        return Optional.empty();
     }
 
-    private long epochMs(TemporalAccessor parsed, boolean roundUp) {
+    private Instant instant(TemporalAccessor parsed, boolean roundUp) {
         LocalDate day = parsed.query(TemporalQueries.localDate());
         if (day == null) {
             day = LocalDate.of(
@@ -128,23 +134,29 @@ public final class Dates {
         }
         LocalTime time = parsed.query(TemporalQueries.localTime());
         if (time == null) time = roundUp ? LocalTime.MAX : LocalTime.MIN;
-        return ZonedDateTime.of(day, time, Objects.requireNonNullElse(parsed.query(TemporalQueries.zone()), zone))
-                .toInstant()
-                .toEpochMilli();
+        return inRange(
+                ZonedDateTime.of(day, time, Objects.requireNonNullElse(parsed.query(TemporalQueries.zone()), zone))
+                        .toInstant());
     }
 
-    private OptionalLong calculate(long anchorMs, String steps, boolean roundUp) {
-        ZonedDateTime time = Instant.ofEpochMilli(anchorMs).atZone(zone);
+    /// @throws ArithmeticException if the time has no 64-bit number of milliseconds
+    private static Instant inRange(Instant time) {
+        var _ = time.toEpochMilli();
+        return time;
+    }
+
+    private Optional<Instant> calculate(Instant anchor, String steps, boolean roundUp) {
+        ZonedDateTime time = anchor.atZone(zone);
         Matcher step = STEP.matcher(steps);
         for (int at = 0; at < steps.length(); at = step.end()) {
-            if (!step.region(at, steps.length()).lookingAt()) return OptionalLong.empty();
+            if (!step.region(at, steps.length()).lookingAt()) return Optional.empty();
             CalendarUnit unit = CalendarUnit.named("1" + step.group(3)).orElseThrow();
             if (step.group(1) != null)
                 time = unit.plus(
                         time, Long.parseLong(step.group(1) + (step.group(2).isEmpty() ? "1" : step.group(2))));
-            else time = roundUp ? unit.floor(unit.plus(time, 1)).minusNanos(1_000_000) : unit.floor(time);
+            else time = roundUp ? unit.floor(unit.plus(time, 1)).minusNanos(1) : unit.floor(time);
         }
-        return OptionalLong.of(time.toInstant().toEpochMilli());
+        return Optional.of(inRange(time.toInstant()));
     }
 
     private List<String> formats(Element format) {

@@ -1,7 +1,9 @@
 package io.chronik.search.query.scope;
 
+import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.Element;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +24,8 @@ public final class SearchScope implements AutoCloseable {
     /// Counts every word once for each field that has it.
     public static final int MAX_CLAUSES = 4_096;
 
+    private static final int MAX_WARNINGS = 100;
+
     static {
         IndexSearcher.setMaxClauseCount(MAX_CLAUSES);
     }
@@ -31,6 +35,7 @@ public final class SearchScope implements AutoCloseable {
     private final Deadline deadline;
     private final Map<String, float[]> embeddings = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean isIncomplete;
 
     /// The caller closes the views afterwards.
     public SearchScope(List<IndexView> views, Deadline deadline) throws IOException {
@@ -47,7 +52,9 @@ public final class SearchScope implements AutoCloseable {
                 deadline.check();
                 return false;
             });
-            topics.add(new TopicIndex(view, searcher, docBase));
+            Coverage coverage = new Coverage(view, searcher, deadline, this::warnIncomplete);
+            view.omissions().forEach(coverage::warn);
+            topics.add(new TopicIndex(view, searcher, docBase, coverage));
             docBase += view.reader().maxDoc();
         }
     }
@@ -74,8 +81,29 @@ public final class SearchScope implements AutoCloseable {
 
     /// The field with the kinds that it has in any topic.
     public FieldRef field(String name) {
-        return FieldRef.resolve(
+        FieldRef field = FieldRef.resolve(
                 name, topics.stream().map(topic -> topic.view().mapping()).toList());
+        topics.forEach(topic -> topic.coverage().onField(field));
+        return field;
+    }
+
+    /// Warns of the values that a sort or an aggregation leaves out or rounds, if it reads only this type.
+    public void onType(FieldRef field, ValueType type) throws IOException {
+        topics.forEach(topic -> topic.coverage().onType(field, type));
+        onValues(field, type);
+    }
+
+    /// Warns of the values of this type that a sort or an aggregation leaves out or rounds.
+    public void onValues(FieldRef field, ValueType type) throws IOException {
+        if (type == ValueType.KEYWORD) topics.forEach(topic -> topic.coverage().onWholeStrings(field));
+        if (type == ValueType.DOUBLE) onDoubles(field);
+    }
+
+    /// Warns if converting the field's numbers to `double` loses digits.
+    public void onDoubles(FieldRef field) throws IOException {
+        if (field.hasLargeIntegers(reader) || field.documents(FieldKind.ROUNDED, reader) > 0)
+            warnIncomplete("Some numbers in " + Element.quote(field.path())
+                    + " were rounded to about 16 digits for sorting or aggregating. Queries and SQL use all digits.");
     }
 
     /// A node has one embedding model, so a text is sent to it once for all topics.
@@ -87,6 +115,16 @@ public final class SearchScope implements AutoCloseable {
     /// Tells the caller of an option that has no effect.
     public void warn(String warning) {
         warnings.add(warning);
+    }
+
+    /// Tells the caller that the result may differ from that of reading every record.
+    public void warnIncomplete(String warning) {
+        isIncomplete = true;
+        if (warnings.size() < MAX_WARNINGS) warnings.add(warning);
+    }
+
+    public boolean isIncomplete() {
+        return isIncomplete;
     }
 
     public Set<String> warnings() {

@@ -2,28 +2,34 @@ package io.chronik.search.query.scope;
 
 import io.chronik.search.mapping.FieldKind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.SortedNumericDocValues;
 import org.apache.lucene.index.SortedSetDocValues;
-import org.jspecify.annotations.Nullable;
 
 /// The values of one field in one segment, as [ValueType] represents them. Documents are read in ascending order.
 public final class SegmentValues {
     private final ValueType type;
-    private final SortedNumericDocValues numbers;
-    private final @Nullable SortedNumericDocValues integers;
+    private final Source[] numbers;
     private final SortedSetDocValues strings;
     private long[] values = new long[4];
+
+    private record Source(FieldKind kind, SortedNumericDocValues values) {}
 
     public SegmentValues(LeafReader segment, String path, ValueType type) throws IOException {
         this.type = type;
         String name = type.kinds().getFirst().luceneName(path);
         boolean isKeyword = type == ValueType.KEYWORD;
         strings = isKeyword ? DocValues.getSortedSet(segment, name) : DocValues.emptySortedSet();
-        numbers = isKeyword ? DocValues.emptySortedNumeric() : DocValues.getSortedNumeric(segment, name);
-        integers = type == ValueType.DOUBLE ? segment.getSortedNumericDocValues(FieldKind.LONG.luceneName(path)) : null;
+        List<Source> present = new ArrayList<>();
+        for (FieldKind kind : isKeyword ? List.<FieldKind>of() : type.kinds()) {
+            SortedNumericDocValues found = segment.getSortedNumericDocValues(kind.luceneName(path));
+            if (found != null) present.add(new Source(kind, found));
+        }
+        numbers = present.toArray(Source[]::new);
     }
 
     /// Returns the number of the document's values.
@@ -34,14 +40,12 @@ public final class SegmentValues {
             for (int left = strings.docValueCount(); left > 0; left--) set(count++, strings.nextOrd());
             return count;
         }
-        if (numbers.advanceExact(doc)) {
-            for (int left = numbers.docValueCount(); left > 0; left--) set(count++, numbers.nextValue());
+        for (Source source : numbers) {
+            if (!source.values.advanceExact(doc)) continue;
+            for (int left = source.values.docValueCount(); left > 0; left--)
+                set(count++, type.fromDocValue(source.kind, source.values.nextValue()));
         }
-        if (integers != null && integers.advanceExact(doc)) {
-            for (int left = integers.docValueCount(); left > 0; left--)
-                set(count++, type.fromDocValue(FieldKind.LONG, integers.nextValue()));
-            if (count > 1) Arrays.sort(values, 0, count);
-        }
+        if (count > 1 && numbers.length > 1) Arrays.sort(values, 0, count);
         return count;
     }
 

@@ -1,0 +1,79 @@
+package io.chronik.search.index;
+
+import static io.chronik.server.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.search.protocol.IndexSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ErasureTest {
+    private static final long HOUR_MS = 3_600_000;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deletedValueLeavesTheFilesWithoutFurtherWritesOrSearches(boolean isCompacted, @TempDir Path path)
+            throws IOException {
+        // Given
+        MemoryTopics topics = new MemoryTopics();
+        var spec = new IndexSpec("t", topics.create("t", 1).id(), isCompacted, "standard", List.of(), Optional.empty());
+        var context = new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0);
+        topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");
+        for (int i = 0; i < 500; i++) topics.append("t", 0, 1, "k" + i, "{\"id\":" + i + "}");
+        try (IndexStore store = IndexStore.open(path, spec, "")) {
+            var indexer = new TopicIndexer(store, new DocumentWriter(store));
+            work(store, indexer, context, 0);
+
+            // When
+            if (isCompacted) topics.append("t", 0, 1, "gone", null);
+            else topics.deleteBefore("t", 0, 1);
+            work(store, indexer, context, 1_000);
+            work(store, indexer, context, 2_000);
+
+            // Then
+            assertThat(hasValue(path)).as("before it is due").isTrue();
+            eventually(() -> {
+                work(store, indexer, context, 7_000);
+                assertThat(hasValue(path)).isFalse();
+            });
+            assertThat(store.documents()).isEqualTo(500);
+        }
+    }
+
+    @Test
+    void largerSegmentsAreRewrittenLessOftenButAtLeastDaily() {
+        var schedule = new ErasureSchedule();
+        assertThat(schedule.isDue(1L << 30, 0)).as("after opening").isTrue();
+        assertThat(schedule.isDue(1L << 30, HOUR_MS)).isFalse();
+        assertThat(schedule.isDue(1L << 30, HOUR_MS + 5_000)).isTrue();
+        assertThat(schedule.isDue(0, 2 * HOUR_MS)).isFalse();
+        assertThat(schedule.isDue(1L << 40, 30 * HOUR_MS)).isFalse();
+        assertThat(schedule.isDue(1L << 40, 54 * HOUR_MS - 1)).isFalse();
+        assertThat(schedule.isDue(1L << 40, 54 * HOUR_MS)).isTrue();
+    }
+
+    private static void work(IndexStore store, TopicIndexer indexer, IndexingContext context, long nowMs)
+            throws IOException {
+        indexer.poll(context);
+        for (int steps = 0; indexer.advance(context).isPresent(); steps++)
+            assertThat(steps).isLessThan(100);
+        if (indexer.commit()) store.refresh();
+        store.eraseDeleted(nowMs);
+    }
+
+    private static boolean hasValue(Path path) throws IOException {
+        for (Path file : IndexFiles.list(path)) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("zq.erased@example.org")) return true;
+        }
+        return false;
+    }
+}
