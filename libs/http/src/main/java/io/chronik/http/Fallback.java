@@ -10,5 +10,5 @@ import java.util.function.Function;
 /// other features, so they only get the requests that nothing else takes.
 ///
 /// @param rejection explains why a request that none of the routes takes is not supported. It is called without
-///     authentication. If it is empty, the status is 404 or 405 as usual.
+///     authentication. If it is empty, the status is 404 or 405 as usual. It may also answer a GET of `/`.
 public record Fallback(List<Route> routes, Function<Request, Optional<Response>> rejection) {}

@@ -233,6 +233,10 @@ public final class Router implements HttpApi {
 
     private Response index(Request request) {
         if (!request.isRead()) return Response.allowing(request, "GET, HEAD, OPTIONS");
+        Lazy<Fallback> last = fallback.get();
+        Optional<Response> own =
+                last == null ? Optional.empty() : last.get().rejection().apply(request);
+        if (own.isPresent()) return own.get();
         return Response.text(200, "Chronik\n\n" + String.join("\n", table.probePaths()) + "\n");
     }
 

@@ -140,7 +140,10 @@ public final class RegistryFeature implements Service {
     private static boolean isFromRegistryClient(Request request) {
         String types = (request.header("Accept") + "," + request.header("Content-Type")).toLowerCase(Locale.ROOT);
         return types.contains("vnd.schemaregistry")
-                || (request.path().equals("/") && types.contains("application/json"));
+                || (request.path().equals("/")
+                        && types.contains("application/json")
+                        // OpenSearch's clients send this type with every request.
+                        && !request.header("User-Agent").startsWith("opensearch"));
     }
 
     private @Nullable RegistryMetrics metricsIfUsed() {

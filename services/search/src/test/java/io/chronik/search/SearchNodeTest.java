@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -132,6 +134,74 @@ class SearchNodeTest {
     }
 
     @Test
+    void protobufIsIndexedWithItsZeroValuesAndAgainUnderNewNames() {
+        // Given
+        cluster.nodes.createTopic("payments", 1, ENABLED);
+        String schema =
+                "{'schemaType':'PROTOBUF','schema':'syntax = \\'proto3\\'; message P { string %s = 1; bool paid = 2; }'}";
+        int id = http.post("/subjects/payments-value/versions", schema.formatted("note"))
+                .ok()
+                .path("id")
+                .asInt();
+        cluster.produce("payments", "\0\0\0\0" + (char) id + "\0\n\4late");
+        eventually(() -> assertThat(http.get("/payments/_search?q=paid:false").hits("/_source"))
+                .hasSize(1));
+
+        // When
+        http.post("/subjects/payments-value/versions", schema.formatted("remark"))
+                .ok();
+
+        // Then
+        String request = "{'query':{'match':{'remark':'late'}},'highlight':{}}";
+        eventually(() -> {
+            SearchHttp.Result result = http.post("/payments/_search", request);
+            assertThat(result.hits("/highlight/remark/0")).containsExactly("<em>late</em>");
+            assertThat(result.hits("/_source/note")).containsExactly("late");
+            assertThat(result.ok().path("chronik").has("incomplete")).isFalse();
+        });
+        cluster.set("payments", "chronik.search.enable", "false");
+    }
+
+    @Test
+    void openTransactionAndUnselectedFieldAreReported() {
+        cluster.nodes.createTopic("held", 1, Map.of("chronik.search.enable", "true", "chronik.search.fields", "a"));
+        try (var producer = cluster.nodes.producer(Map.of("transactional.id", "held"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            assertThat(producer.send(new ProducerRecord<>("held", "{}"))).succeedsWithin(Duration.ofSeconds(30));
+            cluster.produce("held", "{'a':1,'b':1}");
+
+            eventually(() -> assertThat(http.get("/held/_count?q=a:1").text())
+                    .contains("\"count\":0", "open transaction holds back 2 offsets"));
+            producer.abortTransaction();
+        }
+
+        eventually(() -> assertThat(http.get("/held/_count?q=a:1").text())
+                .contains("\"count\":1")
+                .doesNotContain("incomplete"));
+        assertThat(http.get("/held/_count?q=b:1").text()).contains("[b] is not indexed");
+        cluster.set("held", "chronik.search.enable", "false");
+    }
+
+    @Test
+    void scrollPagesThroughSeveralTopicsAndRejectsWhatItCannotContinue() {
+        List<String> found = new ArrayList<>();
+        SearchHttp.Result page = http.get("/orders,schemas/_search?scroll=1m&size=3");
+        while (!page.hits("/_id").isEmpty()) {
+            found.addAll(page.hits("/_id"));
+            page = http.post(
+                    "/_search/scroll",
+                    "{'scroll_id':'" + page.ok().path("_scroll_id").asText() + "'}");
+        }
+
+        assertThat(found).containsExactly("0-0", "0-1", "1-0", "0-0");
+        http.get("/orders/_search?scroll=1m&sort=_score").isError(400, "[_score]");
+        http.get("/orders/_search?scroll=1m&from=1").isError(400, "[from]");
+        http.get("/orders/_search?scroll=soon").isError(400, "[scroll]");
+        http.get("/_search/scroll?scroll_id=e30").isError(400, "[scroll_id]");
+    }
+
+    @Test
     void searchTakesItsRequestFromTheBodyOrTheUrl() {
         String body = "{'query':{'match':{'note':'apple'}}}";
         assertThat(http.post("/orders/_search", body).hits("/_id")).containsExactly("0-0", "1-0");
@@ -198,14 +268,14 @@ class SearchNodeTest {
         cluster.nodes.createTopic("plain", 1, Map.of());
         http.get("/plain/_search").isError(404, "index_not_found_exception", "chronik.search.enable=true");
         http.get("/absent/_search").isError(404, "does not exist");
-        http.get("/orders/_search?scroll=1m").isError(400, "[scroll]");
+        http.get("/orders/_search?routing=1").isError(400, "[routing]");
         http.get("/orders/_search?size=many").isError(400, "size");
         http.post("/orders/_search", "{'query':").isError(400, "root_cause", "JSON");
         http.post("/orders/_search", "{'query':{'geo_shape':{}}}").isError(400, "geo_shape");
         http.post("/orders/_search", "{'query':'" + "x".repeat(1 << 20) + "'}").isError(413, "1 MiB");
         http.post("/orders/_count", "{'size':1}").isError(400, "[size]");
         http.get("/ord*/_doc/0-0").isError(400, "one topic");
-        http.post("/_search/scroll", "{}").isError(404, "[POST /_search/scroll] is not supported");
+        http.post("/orders/_pit", "{}").isError(404, "[POST /orders/_pit] is not supported");
         for (String line : List.of(
                 "PUT /orders",
                 "DELETE /orders",

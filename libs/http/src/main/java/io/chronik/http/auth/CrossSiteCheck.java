@@ -8,6 +8,8 @@ import java.util.Locale;
 /// Protects against cross-site request forgery (CSRF). Another web site can make a browser send requests to this port,
 /// from a trusted machine and with a password that the browser remembers.
 public final class CrossSiteCheck {
+    private static final String ELASTICSEARCH_JSON = "application/vnd.elasticsearch+json";
+
     private CrossSiteCheck() {}
 
     public static void requireSameOrigin(Request request, boolean isSafeHost) {
@@ -17,9 +19,18 @@ public final class CrossSiteCheck {
     }
 
     /// An HTML form can send a POST of any type but JSON, even in a browser that does not report the origin.
-    public static void requireJson(Request request) {
+    ///
+    /// @param isReadOnly whether the route changes nothing
+    public static void requireJson(Request request, boolean isReadOnly) {
         String mediaType = request.header("Content-Type").split(";", 2)[0].strip();
-        if (request.method().equals("POST") && !mediaType.equalsIgnoreCase(Response.JSON))
+        // Elasticsearch's clients have a type of their own, and send none without a body. A form always sends one.
+        boolean isJson = mediaType.equalsIgnoreCase(Response.JSON)
+                || (isReadOnly && mediaType.equalsIgnoreCase(ELASTICSEARCH_JSON))
+                || (mediaType.isEmpty()
+                        && isReadOnly
+                        && !request.body().hasRemaining()
+                        && request.header("Accept").startsWith(ELASTICSEARCH_JSON));
+        if (request.method().equals("POST") && !isJson)
             throw new HttpError(415, "a POST needs Content-Type: " + Response.JSON).withHeader("Accept", Response.JSON);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.http.Parameter;
 import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.message.SearchResponse;
 import io.chronik.search.node.JsonTrees;
 import io.chronik.search.node.TopicSelector;
 import java.util.List;
@@ -20,12 +21,14 @@ final class DocumentApi {
     private DocumentApi() {}
 
     static Response search(SearchExchange exchange) {
+        if (exchange.parameters().find(ScrollApi.SCROLL.name()).isPresent()) return ScrollApi.start(exchange);
         String body = exchange.parameters().changeBody()
                 ? exchange.parameters()
                         .applyTo(JsonTrees.request(exchange.body()))
                         .toString()
                 : exchange.body();
-        return exchange.respond(exchange.node().search(exchange.caller(), exchange.topics(), body));
+        SearchResponse.Reply reply = exchange.node().search(exchange.caller(), exchange.topics(), body);
+        return exchange.respondWithResult(reply.status(), reply.json());
     }
 
     static Response count(SearchExchange exchange) {
@@ -40,7 +43,7 @@ final class DocumentApi {
         ObjectNode count =
                 JsonTrees.object().put("count", result.at("/hits/total/value").asLong());
         count.setAll(result.retain("_shards", "chronik"));
-        return exchange.respond(200, count.toString());
+        return exchange.respondWithResult(200, count.toString());
     }
 
     static Response document(SearchExchange exchange) {

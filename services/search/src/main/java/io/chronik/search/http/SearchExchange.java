@@ -62,6 +62,19 @@ record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
         return respond(reply.status(), reply.json());
     }
 
+    /// Clients show the header `Warning` even where they hide the response, as in `helpers.scan`.
+    ///
+    /// @param json ends with the member `chronik`, unless it is an error
+    Response respondWithResult(int status, String json) {
+        int start = json.lastIndexOf("\"chronik\":{");
+        Response response = respond(status, json);
+        return start >= 0 && json.indexOf("\"incomplete\":true", start) >= 0
+                ? response.withHeader(
+                        "Warning",
+                        "299 Chronik \"The result may be incomplete. The field chronik of the response says why.\"")
+                : response;
+    }
+
     /// Not compressed: whoever can write some records could otherwise guess others from the length of the response.
     Response respond(int status, String json) {
         boolean isPretty = parameters.isSet(UrlParameters.PRETTY);

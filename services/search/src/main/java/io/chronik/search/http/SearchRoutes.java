@@ -43,6 +43,7 @@ public record SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
         List<Route> routes = new ArrayList<>();
         for (String prefix : List.of("", PREFIX)) {
             routes.addAll(searches(prefix, List.of(), "all indexed topics"));
+            routes.addAll(scrolls(prefix + "/_search/scroll"));
             routes.addAll(catalog(prefix));
             routes.addAll(vectors(prefix));
         }
@@ -61,7 +62,8 @@ public record SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
     }
 
     public Fallback fallback() {
-        return new Fallback(ofTopics(""), UnsupportedRoutes::rejection);
+        return new Fallback(
+                ofTopics(""), request -> ProductInfo.of(request).or(() -> UnsupportedRoutes.rejection(request)));
     }
 
     private List<Route> ofTopics(String prefix) {
@@ -95,6 +97,19 @@ public record SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
                         inPath,
                         List.of(UrlParameters.IGNORE_UNAVAILABLE, UrlParameters.PRETTY),
                         exchange -> exchange.respond(exchange.node().mapping(exchange.caller(), exchange.topics()))));
+    }
+
+    private List<Route> scrolls(String path) {
+        String next = "Returns the next page of a scroll.";
+        List<Parameter> inUrl = List.of(ScrollApi.ID, ScrollApi.SCROLL, UrlParameters.PRETTY);
+        return List.of(
+                get(path, next, List.of(), inUrl, ScrollApi::next),
+                post(path, next, List.of(), List.of(ScrollApi.ID), inUrl, ScrollApi::next),
+                route(
+                        Route.delete(path, AccessLevel.READ, "Ends a scroll, which is not necessary."),
+                        ElasticErrors::format,
+                        inUrl,
+                        ScrollApi::clear));
     }
 
     private List<Route> catalog(String prefix) {
@@ -161,10 +176,10 @@ public record SearchRoutes(Supplier<NodeSearch> node, ResponseBuffers buffers) {
             try {
                 UrlParameters parameters = UrlParameters.parse(call.request().query(), inUrl);
                 Response response = handler.apply(new SearchExchange(call, parameters, node.get()));
-                return new Response(
-                        response.status(), response.type(), false, response.headers(), buffers.store(response.body()));
+                return ProductInfo.marked(new Response(
+                        response.status(), response.type(), false, response.headers(), buffers.store(response.body())));
             } catch (SearchRefused e) {
-                return errors.format(ElasticErrors.of(e));
+                return ProductInfo.marked(errors.format(ElasticErrors.of(e)));
             }
         });
     }

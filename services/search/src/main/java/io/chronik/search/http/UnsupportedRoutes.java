@@ -51,6 +51,6 @@ final class UnsupportedRoutes {
         return Optional.of(ElasticErrors.format(new HttpError(
                 404,
                 "[" + request.method() + " " + request.path() + "] is not supported. Of Elasticsearch's API, Chronik"
-                        + " has _search, _count, _mapping, TOPIC/_doc/ID and _cat/indices.")));
+                        + " has _search, _search/scroll, _count, _mapping, TOPIC/_doc/ID and _cat/indices.")));
     }
 }

@@ -41,7 +41,8 @@ record UrlParameters(Map<String, String> values) {
                             Parameter.text("_source_includes", "A list of the fields to return."),
                             Parameter.text("_source_excludes", "A list of the fields to leave out."),
                             Parameter.text("track_total_hits", "true, false, or how many hits to count exactly."),
-                            Parameter.text("timeout", "A duration such as 500ms or 10s.")))
+                            Parameter.text("timeout", "A duration such as 500ms or 10s."),
+                            ScrollApi.SCROLL))
             .toList();
 
     /// @throws SearchRefused if the query has a parameter that is not among the `known` ones
