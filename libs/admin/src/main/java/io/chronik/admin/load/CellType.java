@@ -32,7 +32,17 @@ enum CellType {
                     case BOOLEAN -> Set.of(BOOLEAN);
                     case LONG -> Set.of(INTEGER);
                     case NUMBER, DOUBLE -> Set.of(NUMBER);
-                    case STRING, LATIN1_BYTES, BASE64_BYTES, DATE, TIME, LOCAL_TIMESTAMP, TIMESTAMP -> Set.of(TEXT);
+                    case STRING,
+                            MIXED,
+                            LATIN1_BYTES,
+                            BASE64_BYTES,
+                            DATE,
+                            TIME,
+                            LOCAL_TIMESTAMP,
+                            TIMESTAMP,
+                            NANO_TIME,
+                            NANO_LOCAL_TIMESTAMP,
+                            NANO_TIMESTAMP -> Set.of(TEXT);
                 };
         };
     }

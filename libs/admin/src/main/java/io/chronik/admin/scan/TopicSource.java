@@ -35,6 +35,7 @@ public interface TopicSource extends AutoCloseable {
     /// The offset below which no transaction was open at the [#cut].
     default long stableOffset(SourceTopic topic, int partition) {
         return Long.MAX_VALUE;
+    }
 
     /// The high watermark of each partition. If a later call of [#ranges] returns a lower end, an open transaction
     /// holds back the records between them. A source without transactions may return none.
