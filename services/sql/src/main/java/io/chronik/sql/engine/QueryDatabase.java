@@ -97,8 +97,14 @@ public final class QueryDatabase implements AutoCloseable {
     /// The arguments are converted like string literals.
     DuckDBPreparedStatement prepare(String sql, List<Optional<String>> arguments) throws SQLException {
         DuckDBPreparedStatement statement = connection.prepare(sql);
-        for (int i = 0; i < arguments.size(); i++)
-            statement.setString(i + 1, arguments.get(i).orElse(null));
+        try {
+            QueryParameters.requireUnrounded(sql, statement, arguments);
+            for (int i = 0; i < arguments.size(); i++)
+                statement.setString(i + 1, arguments.get(i).orElse(null));
+        } catch (SQLException | QueryRejected e) {
+            statement.close();
+            throw e;
+        }
         return statement;
     }
 

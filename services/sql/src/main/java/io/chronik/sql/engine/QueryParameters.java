@@ -6,18 +6,25 @@ import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.Rewrite;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.syntax.SyntaxNode;
+import java.math.BigDecimal;
 import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The parameters of a statement. Their values are bound, and never become part of its text.
 final class QueryParameters {
     private static final Pattern TYPE =
             Pattern.compile("[A-Za-z][\\w ]{0,40}(\\(\\d{1,2}(, ?\\d{1,2})?\\))?(\\[\\]){0,4}");
+    private static final Pattern NUMBER =
+            Pattern.compile("[+-]?(\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})([eE][+-]?\\d{1,3})?");
+    private static final Pattern EXACT_TYPE =
+            Pattern.compile("U?(?:TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)|BIGNUM|DECIMAL\\(\\d+, ?(\\d+)\\)");
     private static final int MAX_NUMBER = 65_535;
 
     private final List<SyntaxNode> nodes;
@@ -71,6 +78,36 @@ final class QueryParameters {
                 .type()
                 .map(type -> "CAST(" + value + " AS " + type + ")")
                 .orElse(value);
+    }
+
+    /// DuckDB rounds a text to the type that its place needs, so `id > $1` with 5.6 would mean `id > 6`.
+    static void requireUnrounded(String sql, PreparedStatement statement, List<Optional<String>> values)
+            throws SQLException {
+        for (int i = 0; i < values.size(); i++) {
+            String value = values.get(i).orElse("").strip();
+            if (scaleOf(value) == 0) continue;
+            String type = statement.getParameterMetaData().getParameterTypeName(i + 1);
+            // DuckDB infers no type if the places of a parameter disagree, and then converts it for each.
+            if ((type.equals("INVALID") || type.equals("UNKNOWN"))
+                    && Pattern.compile("\\$" + (i + 1) + "\\b")
+                                    .matcher(sql)
+                                    .results()
+                                    .count()
+                            > 1)
+                throw invalid("the value " + value
+                        + " is used with several types, and may be rounded; cast it, as in $1::DOUBLE");
+            Matcher exact = EXACT_TYPE.matcher(type);
+            if (exact.matches() && scaleOf(value) > (exact.group(1) == null ? 0 : Integer.parseInt(exact.group(1))))
+                throw invalid("Could not convert the value " + value + " to " + type
+                        + " without rounding it; cast it, as in $1::DOUBLE");
+        }
+    }
+
+    /// The digits after the point, without trailing zeros; 0 for a text that is no number.
+    private static int scaleOf(String value) {
+        return NUMBER.matcher(value).matches()
+                ? Math.max(0, new BigDecimal(value).stripTrailingZeros().scale())
+                : 0;
     }
 
     /// For the rewritten statement.

@@ -1,0 +1,44 @@
+package io.chronik.sql.engine;
+
+import static io.chronik.sql.engine.TestEngine.query;
+import static io.chronik.sql.engine.TestEngine.untyped;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.sql.message.SqlQuery.Output;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RoundedParametersTest {
+    @TempDir
+    Path temporary;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "id > $1",
+                "id IN ($1, 1)",
+                "id BETWEEN $1 AND 9",
+                "id::DECIMAL(9,1) > $1",
+                "id > $1 AND id / 2 < $1"
+            })
+    void aValueThatWouldBeRoundedIsRejected(String condition) {
+        assertThat(run(condition, "5.64").error().message()).contains("5.64", "round");
+    }
+
+    @Test
+    void aValueThatFitsIsCompared() {
+        assertThat(run("id > $1", "5.0").lines()).containsExactly("6");
+        assertThat(run("id > $1::DOUBLE", "5.6").lines()).containsExactly("6");
+        assertThat(run("id::DECIMAL(9,1) > $1", "5.6").lines()).containsExactly("6");
+        assertThat(run("id || '.6' = $1", "5.6").lines()).containsExactly("5");
+    }
+
+    private TestEngine.Result run(String condition, String value) {
+        return new TestEngine(new MemoryTopics(), temporary)
+                .run(query("SELECT id FROM range(7) t(id) WHERE " + condition, Output.ROWS, untyped(value)));
+    }
+}
