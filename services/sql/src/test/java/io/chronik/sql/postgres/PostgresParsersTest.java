@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.sql.message.SqlColumn;
 import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.postgres.catalog.Catalog;
-import io.chronik.sql.postgres.catalog.EmptyResults;
 import io.chronik.sql.postgres.catalog.SessionFacts;
 import io.chronik.sql.postgres.catalog.Translation;
 import io.chronik.sql.postgres.syntax.CommandParser;
@@ -28,6 +27,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresParsersTest {
     private static final int SCALE = Integer.getInteger("test.scale", 1);
@@ -37,9 +39,12 @@ class PostgresParsersTest {
             "WITH a AS ( SELECT E'\\x41\\'' , $q$;$q$ /* /* ; */ */ ) SELECT version ( ) , '{1,\"a\"}' :: int [ ] FROM a",
             "SELECT pg_catalog . format_type ( a , b ) , quote_ident ( c ) FROM pg_catalog . pg_attribute , pg_type WHERE attrelid = 't' :: regclass"
                     + " AND relname OPERATOR ( pg_catalog . ~~ ) $2 COLLATE pg_catalog . default",
+            "SELECT DISTINCT ON ( a ) CASE WHEN a SIMILAR TO 'a%' ESCAPE '#' THEN j #>> '{a,0}' END , CAST ( $1 AS numeric ( 3 ) ) , format ( '%2$s' , 1 , 2 ) ,"
+                    + " extract ( second FROM t ) , sum ( a ) OVER w / 2 FROM unnest ( b ) u WHERE a <> ALL ( '{1}' ) AND b LIKE c || d ORDER BY 1 DESC",
             "SELECT x AS y FROM ( SELECT count ( * ) FROM pg_index ) JOIN pg_policy ON true UNION ALL SELECT parse_ident ( 'a.b' ) FROM pg_proc");
 
     private final List<String> described = new ArrayList<>();
+    private String searchPath = "public";
 
     @Test
     void semicolonsInStringsNamesAndCommentsDoNotSplit() {
@@ -49,28 +54,66 @@ class PostgresParsersTest {
     }
 
     @Test
-    void aQueryWithoutTheCatalogKeepsItsText() {
+    void whatOnlyTheEngineKnowsKeepsItsText() {
         String text =
-                "SELECT name, version, 'pg_class', {'a': 1.5e3} /* version() */ FROM my.topic t WHERE t.pg_type >= $1::DECIMAL(5,2)";
+                "SELECT * EXCLUDE (a), name, t.version, {'a': 1.5e3} AS s /* version() */ FROM my.topic t WHERE t.pg_type >= 7 // $1";
         assertThat(translate(SqlText.of(text))).isEqualTo(text);
     }
 
-    @Test
-    void onlyTheTopicsThatACatalogQueryNamesAreSampled() {
-        translate(SqlText.of("SELECT * FROM information_schema.columns WHERE table_name = 't'"));
-        assertThat(described).containsExactly("t");
-        translate(SqlText.of("SELECT * FROM information_schema.columns WHERE table_name = 't' OR true"));
-        assertThat(described).contains("other");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            t       | information_schema.columns WHERE table_name = 't'
+            t       | information_schema.columns WHERE table_name IN ($1::text, 'x') AND (a OR b)
+            other t | information_schema.columns WHERE table_name = 't' OR true
+            other t | information_schema.columns WHERE NOT table_name = 't'
+            other t | information_schema.columns WHERE table_name = ANY('{t,other}')
+            other t | information_schema.columns a, information_schema.columns b WHERE a.table_name = 't'
+            t       | pg_attribute WHERE attrelid = 'latest.t'::regclass
+            t       | pg_class c JOIN pg_attribute a ON c.oid = a.attrelid WHERE c.relname LIKE 't%'
+            t       | pg_catalog.pg_class LEFT JOIN pg_catalog.pg_attribute ON pg_catalog.pg_class.oid = pg_catalog.pg_attribute.attrelid WHERE pg_catalog.pg_class.relname IN ($1::VARCHAR)
+            ``      | pg_constraint c JOIN pg_attribute a ON conrelid = attrelid WHERE ("c"."contype" = 'f'::char)
+            other t | pg_class c, pg_attribute a WHERE c.relname = 't'
+            other t | pg_attribute LEFT JOIN pg_index ON indrelid = attrelid
+            ``      | pg_attribute, pg_index i WHERE attrelid = i.indrelid
+            ``      | pg_type t, (SELECT 1 FROM pg_attribute JOIN pg_class c ON attrelid = c.oid WHERE c.reltype = t.oid)
+            """)
+    void onlyTheColumnsThatACatalogQueryNeedsAreLoaded(String topics, String from) {
+        translate(SqlText.of("SELECT * FROM " + from));
+        assertThat(String.join(" ", described)).isEqualTo(topics);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT a, b FROM @t, @my.topic JOIN public.t ON a IS DISTINCT FROM b, @\"U\" ORDER BY a, b",
+                "WITH t AS (SELECT * FROM @t), u AS (TABLE t) SELECT * FROM t, u, (@v JOIN @w USING (a, b))",
+                "WITH RECURSIVE r AS (SELECT * FROM @t UNION SELECT * FROM r) SELECT trim(a FROM b) AS c FROM r",
+                "SELECT * FROM (WITH t AS (VALUES (1), (2)) TABLE t), @t, range(3) WHERE a IN (SELECT a FROM @u)",
+                "DESCRIBE @t"
+            })
+    void theSearchPathAppliesToEachTopicWithoutASchema(String query) {
+        searchPath = "missing, LATEST, public";
+        assertThat(translate(SqlText.of(query.replace("@", "")))).isEqualTo(query.replace("@", "latest."));
     }
 
     @Test
-    void anAggregateOrOuterJoinOfAnEmptyRelationHasRows() {
-        assertThat(EmptyResults.columns(SqlText.of("SELECT a, f(b) AS c FROM pg_class, pg_catalog.pg_index i")))
-                .contains(List.of("a", "c"));
-        assertThat(EmptyResults.columns(SqlText.of("SELECT count(*) FROM pg_index")))
-                .isEmpty();
-        assertThat(EmptyResults.columns(SqlText.of("SELECT a FROM pg_class LEFT JOIN pg_index ON true")))
-                .isEmpty();
+    void nanosecondsAreKeptInTextAndRejectedInBinary() {
+        Map.of(
+                        "TIMESTAMP_NS",
+                        "2026-01-01 00:00:00.123456789",
+                        "TIMESTAMPTZ_NS",
+                        "2026-01-01 00:00:00.000000001+01",
+                        "TIME_NS",
+                        "23:59:59.999999999")
+                .forEach((type, cell) -> {
+                    assertThat(Cells.encode(PgType.ofEngine(type), cell, false))
+                            .asString(UTF_8)
+                            .isEqualTo(cell);
+                    assertThatThrownBy(() -> roundTrip(type, cell)).hasMessageContaining("nanoseconds");
+                });
+        assertThat(roundTrip("TIMESTAMP_NS", "2026-01-01 00:00:00.123456000")).isEqualTo("2026-01-01 00:00:00.123456");
+        assertThat(roundTrip("TIMESTAMPTZ_NS", "infinity")).isEqualTo("infinity");
+        assertThat(roundTrip("TIME_NS", "24:00:00")).isEqualTo("24:00:00.000000");
     }
 
     @Test
@@ -137,32 +180,32 @@ class PostgresParsersTest {
 
     private void parse(String text) {
         for (SqlText statement : SqlText.of(text).statements()) {
-            if (CommandParser.parse(statement) instanceof PgCommand.Query
-                    && EmptyResults.columns(statement).isEmpty()) translate(statement);
+            if (CommandParser.parse(statement) instanceof PgCommand.Query) translate(statement);
         }
     }
 
     private String translate(SqlText sql) {
         List<Argument> arguments =
                 Collections.nCopies(sql.parameterCount(), new Argument(Optional.empty(), Optional.of("t")));
-        SessionFacts session = new SessionFacts("chronik", "alice", 1, new TreeMap<>(Map.of("server_version", "15.0")));
-        return Translation.of(sql, arguments, session, new Catalog.Topics() {
-                    @Override
-                    public List<String> names() {
-                        return List.of("t", "other");
-                    }
+        SessionFacts session = new SessionFacts(
+                "chronik", "alice", 1, new TreeMap<>(Map.of("server_version", "15.0", "search_path", searchPath)));
+        return Translation.of(
+                        sql,
+                        arguments,
+                        session,
+                        new Catalog.Topics() {
+                            @Override
+                            public List<String> names() {
+                                return List.of("t", "other");
+                            }
 
-                    @Override
-                    public List<SqlColumn> columns(String topic) {
-                        described.add(topic);
-                        return List.of(new SqlColumn("n", "BIGINT"));
-                    }
-
-                    @Override
-                    public Map<String, List<SqlColumn>> allColumns() {
-                        throw new AssertionError("two topics are described one by one");
-                    }
-                })
+                            @Override
+                            public Map<String, List<SqlColumn>> columns(List<String> topics) {
+                                described.addAll(topics);
+                                return Map.of("t", List.of(new SqlColumn("n", "BIGINT")));
+                            }
+                        },
+                        true)
                 .text();
     }
 

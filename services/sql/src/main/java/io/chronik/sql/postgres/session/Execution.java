@@ -16,17 +16,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Describes and runs the statements of one session, for both the simple and the extended protocol.
 final class Execution {
     private static final int MAX_COLUMNS = Short.MAX_VALUE;
-    private static final Pattern CALL = Pattern.compile("(?s)(?:\\w+\\.)?\"?(\\w+?)(?:_star)?\"?\\(.*\\)");
 
     final Named<Prepared> statements = new Named<>(
             new Named.Kind("prepared statement", 1_000, SqlState.UNKNOWN_STATEMENT, SqlState.DUPLICATE_STATEMENT),
@@ -77,11 +73,12 @@ final class Execution {
 
     void describe(Prepared statement) throws IOException {
         List<SqlColumn> columns = check(statement);
+        statement.isDescribed = true;
         Fields parameters = new Fields().int16(statement.parameterTypes.size());
         statement.parameterTypes.forEach(
                 type -> parameters.int32(type.orElseThrow().oid()));
         replies.send('t', parameters);
-        if (hasRows(statement.command)) statement.describedTypes = describe(statement.command, columns, Formats.TEXT);
+        if (hasRows(statement.command)) statement.describedTypes = describe(columns, Formats.TEXT);
         else replies.send('n');
     }
 
@@ -90,7 +87,7 @@ final class Execution {
         transaction.admit(portal.command);
         if (!hasRows(portal.command)) replies.send('n');
         else {
-            portal.types = describe(portal.command, rows(portal).columns(), formats(portal));
+            portal.types = describe(rows(portal).columns(), formats(portal));
             portal.statement.describedTypes = portal.types;
         }
     }
@@ -144,6 +141,7 @@ final class Execution {
                 if (warning.isPresent()) warn(warning.get());
                 replies.commandComplete(set.tag());
             }
+            case PgCommand.Unlisten _ -> replies.commandComplete("UNLISTEN");
             case PgCommand.ResetAll _ -> complete("RESET", () -> transaction.reset(initial));
             case PgCommand.Discard(String what) ->
                 complete("DISCARD " + what, () -> {
@@ -216,7 +214,11 @@ final class Execution {
         portal.lastUsedMs = nowMs.getAsLong();
         if (portal.rows == null)
             portal.rows = switch (portal.command) {
-                case PgCommand.Query query -> queries.start(query, portal.arguments, Output.ROWS);
+                case PgCommand.Query query ->
+                    queries.start(
+                            query,
+                            portal.arguments,
+                            portal.statement.isDescribed ? Output.DESCRIBED_ROWS : Output.ROWS);
                 case PgCommand.Show show -> show(show.name());
                 default -> throw new PgError(SqlState.UNKNOWN_CURSOR, "the cursor has no rows to fetch");
             };
@@ -234,15 +236,12 @@ final class Execution {
                 rows);
     }
 
-    private List<PgType> describe(PgCommand command, List<SqlColumn> columns, Formats formats) throws IOException {
+    private List<PgType> describe(List<SqlColumn> columns, Formats formats) throws IOException {
         List<PgType> types = types(columns, formats);
         Fields description = new Fields().int16(columns.size());
         for (int i = 0; i < columns.size(); i++) {
             PgType type = types.get(i);
-            description
-                    .string(columnName(command, columns.get(i).name()))
-                    .int32(0)
-                    .int16(0); // Of no table.
+            description.string(columns.get(i).name()).int32(0).int16(0); // Of no table.
             description
                     .int32(type.oid())
                     .int16(type.sizeBytes())
@@ -251,14 +250,6 @@ final class Execution {
         }
         replies.send('T', description);
         return types;
-    }
-
-    /// The engine names a column without an alias `count_star()` or `sum(x)`, and PostgreSQL `count` or `sum`.
-    private static String columnName(PgCommand command, String name) {
-        Matcher call = CALL.matcher(name);
-        if (!(command instanceof PgCommand.Query(String text)) || !call.matches() || text.contains('"' + name + '"'))
-            return name;
-        return text.toLowerCase(Locale.ROOT).contains(call.group(1) + "(") ? call.group(1) : name;
     }
 
     private static List<PgType> types(List<SqlColumn> columns, Formats formats) {

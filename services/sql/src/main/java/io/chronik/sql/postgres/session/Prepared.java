@@ -1,6 +1,7 @@
 package io.chronik.sql.postgres.session;
 
 import io.chronik.sql.message.SqlQuery.Argument;
+import io.chronik.sql.postgres.dialect.TypeName;
 import io.chronik.sql.postgres.syntax.CommandParser;
 import io.chronik.sql.postgres.syntax.PgCommand;
 import io.chronik.sql.postgres.syntax.SqlText;
@@ -8,6 +9,7 @@ import io.chronik.sql.postgres.syntax.Token;
 import io.chronik.sql.postgres.types.Arguments;
 import io.chronik.sql.postgres.types.PgType;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,12 @@ final class Prepared {
     /// Empty where the type is still open.
     final List<Optional<PgType>> parameterTypes = new ArrayList<>();
 
+    /// The parameters in `ANY` and `ALL`, for which the engine infers the type of an element.
+    private final BitSet arrays = new BitSet();
+
+    /// Whether the client has asked for the description of the statement itself, before any portal.
+    boolean isDescribed;
+
     /// The types that the client was last given for the columns.
     @Nullable
     List<PgType> describedTypes;
@@ -30,10 +38,13 @@ final class Prepared {
             parameterTypes.add(i < parameterOids.size() ? PgType.ofOid(parameterOids.get(i)) : Optional.empty());
         sizeBytes = statement.text(0, statement.size()).length() + 32 * parameterTypes.size();
         for (int at = 0; at < statement.size(); at++) {
-            if (statement.get(at).kind() != Token.Kind.PARAMETER || !statement.isUsedAsArray(at)) continue;
+            if (statement.get(at).kind() != Token.Kind.PARAMETER) continue;
             int index = SqlText.parameterNumber(statement.get(at)) - 1;
-            if (parameterTypes.get(index).isEmpty())
-                parameterTypes.set(index, Optional.of(PgType.TEXT.withArray(true)));
+            if (statement.isQuantified(at)) arrays.set(index);
+            boolean isCast =
+                    statement.has(at + 1, "::") || (statement.has(at - 2, "cast", "(") && statement.has(at + 1, "as"));
+            if (isCast && parameterTypes.get(index).isEmpty())
+                parameterTypes.set(index, TypeName.at(statement, at + 2).pgType());
         }
     }
 
@@ -45,9 +56,10 @@ final class Prepared {
 
     /// Fills the open types with those that the engine has inferred, or else with text.
     void inferTypes(List<String> engineTypes) {
-        for (int i = 0; i < parameterTypes.size(); i++)
-            if (parameterTypes.get(i).isEmpty())
-                parameterTypes.set(
-                        i, Optional.of(i < engineTypes.size() ? PgType.ofEngine(engineTypes.get(i)) : PgType.TEXT));
+        for (int i = 0; i < parameterTypes.size(); i++) {
+            if (parameterTypes.get(i).isPresent()) continue;
+            PgType type = i < engineTypes.size() ? PgType.ofEngine(engineTypes.get(i)) : PgType.TEXT;
+            parameterTypes.set(i, Optional.of(arrays.get(i) ? type.withArray(true) : type));
+        }
     }
 }

@@ -25,6 +25,9 @@ final class ResultRows implements AutoCloseable {
     /// Throws a [PgError] if the statement must end.
     private final Runnable interruption;
 
+    /// Whether the engine's `UINTEGER` stands for `oid`.
+    private final boolean hasOids;
+
     private final Queue<SqlPage> pages = new ArrayDeque<>();
     private final List<String> notes = new ArrayList<>();
     private Iterator<List<@Nullable String>> rows = Collections.emptyIterator();
@@ -33,7 +36,8 @@ final class ResultRows implements AutoCloseable {
     private @Nullable RunningQuery query;
     private @Nullable PgError failure;
 
-    ResultRows(RunningQuery query, Runnable interruption) {
+    ResultRows(RunningQuery query, Runnable interruption, boolean hasOids) {
+        this.hasOids = hasOids;
         this.query = query;
         this.interruption = interruption;
     }
@@ -41,6 +45,7 @@ final class ResultRows implements AutoCloseable {
     /// Text columns whose rows are known.
     ResultRows(List<String> names, List<List<@Nullable String>> known) {
         this.interruption = () -> {};
+        this.hasOids = false;
         this.columns =
                 names.stream().map(name -> new SqlColumn(name, "VARCHAR")).toList();
         this.rows = known.iterator();
@@ -109,16 +114,22 @@ final class ResultRows implements AutoCloseable {
     private void receive(Duration wait) {
         if (query == null) return;
         SqlPage page = query.next(wait);
-        if (columns.isEmpty()) columns = page.columns();
+        if (columns.isEmpty())
+            columns = page.columns().stream().map(this::withOid).toList();
         if (!page.parameterTypes().isEmpty()) parameterTypes = page.parameterTypes();
         if (page.data().length > 0) pages.add(page);
         if (!page.isLast()) return;
         close();
         page.stats().topics().forEach(this::addNotes);
         if (page.error().isPresent())
-            failure = new PgError(state(page.error().get()), page.error().get().message());
+            failure =
+                    new PgError(state(page.error().get()), message(page.error().get()));
         else if (page.isTruncated())
             failure = new PgError(SqlState.LIMIT_EXCEEDED, "the result has more rows than the node allows");
+    }
+
+    private SqlColumn withOid(SqlColumn column) {
+        return hasOids ? new SqlColumn(column.name(), column.type().replaceFirst("^UINTEGER", "OID")) : column;
     }
 
     private void addNotes(SqlStats.Topic topic) {
@@ -129,6 +140,12 @@ final class ResultRows implements AutoCloseable {
             notes.add(prefix + "values that do not fit the type of their column, and are NULL: "
                     + topic.mismatchedValues());
         topic.notes().forEach(note -> notes.add(prefix + note));
+    }
+
+    private static String message(SqlError error) {
+        return error.message().contains("'//(INTERVAL")
+                ? "cannot divide an interval here; cast it first, as in (a - b)::interval / 2"
+                : error.message();
     }
 
     private static SqlState state(SqlError error) {

@@ -6,14 +6,15 @@ import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlQuery.Argument;
 import io.chronik.sql.message.SqlQuery.Output;
 import io.chronik.sql.postgres.catalog.Catalog;
-import io.chronik.sql.postgres.catalog.EmptyResults;
 import io.chronik.sql.postgres.catalog.SessionFacts;
 import io.chronik.sql.postgres.catalog.Translation;
 import io.chronik.sql.postgres.syntax.PgCommand;
 import io.chronik.sql.postgres.syntax.SqlText;
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
+import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
+import io.chronik.sql.syntax.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Starts the queries of one session as its user, including those that fill the catalog.
 record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<SessionFacts> facts, Runnable interruption)
@@ -29,11 +31,10 @@ record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<Sess
         SqlText sql = SqlText.of(query.text());
         if (sql.parameterCount() > arguments.size())
             throw new PgError(SqlState.INVALID_QUERY, "there is no value for the parameter $" + sql.parameterCount());
-        Optional<List<String>> empty = EmptyResults.columns(sql);
-        if (empty.isPresent()) return new ResultRows(empty.get(), List.of());
-        Translation.Result translated =
-                Translation.of(sql, arguments.subList(0, sql.parameterCount()), facts.get(), this);
-        return start(translated.text(), translated.arguments(), output);
+        Translation.Result translated = Translation.of(
+                sql, arguments.subList(0, sql.parameterCount()), facts.get(), this, output != Output.COLUMNS);
+        return new ResultRows(
+                start(translated.text(), translated.arguments(), output), interruption, translated.usesCatalog());
     }
 
     @Override
@@ -41,22 +42,13 @@ record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<Sess
         return rows("SHOW TABLES").stream().map(List::getFirst).toList();
     }
 
-    /// A topic that the user may list but not read has no columns.
+    /// The engine applies a list of literals before it looks for columns.
     @Override
-    public List<SqlColumn> columns(String topic) {
-        try (ResultRows result = start("SELECT * FROM \"" + topic + '"', List.of(), Output.COLUMNS)) {
-            return complete(result).columns();
-        } catch (PgError e) {
-            if (e.state() == SqlState.INSUFFICIENT_PRIVILEGE || e.state() == SqlState.UNDEFINED_TABLE) return List.of();
-            throw e;
-        }
-    }
-
-    @Override
-    public Map<String, List<SqlColumn>> allColumns() {
+    public Map<String, List<SqlColumn>> columns(List<String> topics) {
         Map<String, List<SqlColumn>> all = new HashMap<>();
+        String names = topics.stream().map(SqlNames::literal).collect(Collectors.joining(", "));
         for (List<String> row : rows("SELECT table_name, column_name, data_type FROM information_schema.columns"
-                + " WHERE table_schema <> 'latest' ORDER BY ordinal_position"))
+                + " WHERE table_name IN (" + names + ") AND table_schema <> 'latest' ORDER BY ordinal_position"))
             all.computeIfAbsent(row.get(0), _ -> new ArrayList<>()).add(new SqlColumn(row.get(1), row.get(2)));
         return all;
     }
@@ -69,14 +61,14 @@ record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<Sess
 
     private List<List<String>> rows(String text) {
         List<List<String>> rows = new ArrayList<>();
-        try (ResultRows result = start(text, List.of(), Output.ROWS)) {
+        try (ResultRows result = new ResultRows(start(text, List.of(), Output.ROWS), interruption, false)) {
             for (var row = result.next(); row != null; row = result.next())
                 rows.add(row.stream().map(Objects::toString).toList());
         }
         return rows;
     }
 
-    private ResultRows start(String text, List<Argument> arguments, Output output) {
+    private RunningQuery start(String text, List<Argument> arguments, Output output) {
         interruption.run();
         SqlQuery query = new SqlQuery(
                 text,
@@ -85,6 +77,6 @@ record SessionQueries(SqlQueries queries, Supplier<Caller> caller, Supplier<Sess
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(facts.get().setting("TimeZone")));
-        return new ResultRows(queries.start(caller.get(), query), interruption);
+        return queries.start(caller.get(), query);
     }
 }

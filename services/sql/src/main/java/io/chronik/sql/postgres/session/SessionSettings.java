@@ -33,6 +33,7 @@ record SessionSettings(SortedMap<String, String> values) {
             "standard_conforming_strings",
             "TimeZone");
 
+    private static final int MAX_PATH_LENGTH = 1_000;
     private static final Pattern TIME = Pattern.compile("(\\d{1,10}) *(ms|s|min|h|d)?");
     private static final Pattern OFFSET = Pattern.compile("(?i)(GMT|UTC)?([+-]?)(\\d{1,2})(?::(\\d\\d))?");
     private static final List<String> LEVELS = List.of("debug", "log", "info", "notice", "warning", "error");
@@ -48,12 +49,14 @@ record SessionSettings(SortedMap<String, String> values) {
         client_encoding=UTF8
         client_min_messages=notice
         DateStyle=ISO, MDY
+        default_table_access_method=heap
         default_transaction_isolation=read committed
         default_transaction_read_only=on
         extra_float_digits=1
         integer_datetimes=on
         IntervalStyle=postgres
         is_superuser=off
+        jit=off
         max_identifier_length=249
         max_index_keys=32
         search_path=public
@@ -91,7 +94,7 @@ record SessionSettings(SortedMap<String, String> values) {
                         : checked(lower.matches("'?(utf[-_]?8|unicode)'?"), "UTF8", name, "only UTF8 is supported");
             case "extra_float_digits" -> lower.matches("[123]") ? lower : null;
             case "datestyle" -> lower.matches("iso(, *mdy)?") ? get(name) : null;
-            case "search_path" -> lower.matches("(\"?\\$user\"?, *)?public") ? get(name) : null;
+            case "search_path" -> checked(value.length() <= MAX_PATH_LENGTH, value, name, "it is too long");
             default -> get(name).equalsIgnoreCase(lower.equals("true") ? "on" : lower) ? get(name) : null;
         };
         if (accepted == null)

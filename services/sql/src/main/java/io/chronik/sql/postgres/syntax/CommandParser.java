@@ -2,6 +2,7 @@ package io.chronik.sql.postgres.syntax;
 
 import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.SqlState;
+import io.chronik.sql.syntax.SqlNames;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -93,7 +94,11 @@ public final class CommandParser {
             case "prepare", "execute" ->
                 throw unsupported(
                         "PREPARE and EXECUTE are not supported as SQL; use the prepared statements of your driver");
-            case "listen", "unlisten", "notify", "lock", "do", "call" ->
+            case "unlisten" -> {
+                if (!take("*")) name();
+                yield new PgCommand.Unlisten();
+            }
+            case "listen", "notify", "lock", "do", "call" ->
                 throw unsupported(verb.toUpperCase(Locale.ROOT) + " is not supported");
             default -> query(0);
         };
@@ -143,9 +148,13 @@ public final class CommandParser {
         if (take("default") || (isZone && take("local")))
             return new PgCommand.Assign(name, Optional.empty(), isLocal, "SET");
         StringJoiner values = new StringJoiner(", ");
-        do values.add(value());
+        do values.add(name.equals("search_path") ? quotedIfNeeded(value()) : value());
         while (take(","));
         return new PgCommand.Assign(name, Optional.of(values.toString()), isLocal, "SET");
+    }
+
+    private static String quotedIfNeeded(String name) {
+        return name.matches("[a-z_][a-z0-9_]*") ? name : SqlNames.quoted(name);
     }
 
     private String value() {

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 final class Lexer {
     private static final int MAX_TOKENS = 100_000;
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?:[\\p{L}_][\\p{L}\\d_]{0,62})?\\$");
+    private static final Pattern NUMBER = Pattern.compile("(?:\\d[\\d_.]*+|\\.\\d++)(?:[eE][+-]?\\d++)?");
     private static final Pattern ESCAPE =
             Pattern.compile("(?s)\\\\(?:([0-7]{1,3})|x(\\p{XDigit}{1,2})|u(\\p{XDigit}{4})|(.))|''");
 
@@ -63,8 +64,9 @@ final class Lexer {
             return token(Kind.STRING, unescape(quoted('\'', true)), start);
         }
         if (first == '$') return dollar(start);
-        if (isDigit(first)) {
-            skipWhile(next -> isDigit(next) || next == '.');
+        Matcher number = NUMBER.matcher(text).region(start, text.length());
+        if (number.lookingAt()) {
+            at = number.end();
             return token(Kind.NUMBER, text.substring(start, at), start);
         }
         if (isLetter(first)) {

@@ -25,6 +25,9 @@ public sealed interface PgCommand {
     /// @param value empty for the default
     record Assign(String name, Optional<String> value, boolean isLocal, String tag) implements PgCommand {}
 
+    /// No session listens, but pools send it to reset a connection.
+    record Unlisten() implements PgCommand {}
+
     record ResetAll() implements PgCommand {}
 
     /// @param name empty for all

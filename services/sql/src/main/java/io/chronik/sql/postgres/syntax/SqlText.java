@@ -56,9 +56,10 @@ public final class SqlText {
 
     /// The source of the tokens from `first` to `end`, exclusive.
     public String text(int first, int end) {
-        return first >= end
+        int last = Math.min(end, size()) - 1;
+        return first > last
                 ? ""
-                : source.substring(get(first).start(), get(end - 1).end());
+                : source.substring(get(first).start(), get(last).end());
     }
 
     /// The space and comments before a token.
@@ -86,6 +87,46 @@ public final class SqlText {
         return Math.min(at, end);
     }
 
+    /// The END of the CASE at `first`; `end` if there is none before it.
+    public int endOfCase(int first, int end) {
+        int open = 0;
+        for (int at = first; at < end; at = after(at)) {
+            if (!has(at - 1, ".")) open += has(at, "case") ? 1 : has(at, "end") ? -1 : 0;
+            if (open == 0) return at;
+        }
+        return end;
+    }
+
+    /// Whether a clause that comes after FROM starts at `index`.
+    public boolean endsClause(int index) {
+        return get(index)
+                        .is(
+                                "where",
+                                "group",
+                                "having",
+                                "order",
+                                "limit",
+                                "offset",
+                                "fetch",
+                                "union",
+                                "intersect",
+                                "except",
+                                "qualify")
+                || (has(index, "window") && has(index + 2, "as"));
+    }
+
+    /// Whether an alias starts at `index`, which follows a table.
+    public boolean startsAlias(int index) {
+        return get(index).isName()
+                && !endsClause(index)
+                && !get(index).is("on", "using", "join", "left", "right", "inner", "full", "cross", "natural", "with");
+    }
+
+    /// The names without what lies between them, as in `latest."Orders"`.
+    public List<String> names() {
+        return tokens.stream().filter(Token::isName).map(Token::value).toList();
+    }
+
     /// The highest `$n`.
     public int parameterCount() {
         int count = 0;
@@ -101,11 +142,8 @@ public final class SqlText {
         return number;
     }
 
-    /// Whether the value at `index` is used as an array: in `ANY(...)` or `ALL(...)`, or with a cast to one.
-    public boolean isUsedAsArray(int index) {
-        boolean isQuantified = get(index - 2).is("any", "all")
-                && get(index - 1).is("(")
-                && get(index + 1).is(")");
-        return isQuantified || (has(index + 1, "::") && has(index + 3, "[", "]"));
+    /// Whether the token at `index` is all that `ANY(...)` or `ALL(...)` holds.
+    public boolean isQuantified(int index) {
+        return get(index - 2).is("any", "some", "all") && has(index - 1, "(") && has(index + 1, ")");
     }
 }

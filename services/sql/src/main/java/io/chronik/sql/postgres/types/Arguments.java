@@ -82,6 +82,7 @@ public final class Arguments {
     private static String text(Scalar scalar, String text) {
         if (scalar == Scalar.BYTEA && text.startsWith("\\x"))
             return blob(HexFormat.of().parseHex(text, 2, text.length()));
+        if (scalar.name().matches("INT\\d") && text.contains(".")) throw new IllegalArgumentException("has a fraction");
         if (scalar == Scalar.INTERVAL) return text.replace("+", "");
         if (scalar.category != 'D') return text;
         return text.endsWith(" BC")

@@ -45,7 +45,7 @@ public final class ArrayText {
         return elements;
     }
 
-    static List<@Nullable String> parse(String literal) {
+    public static List<@Nullable String> parse(String literal) {
         String text = literal.strip();
         if (!text.startsWith("{") || !text.endsWith("}")) throw malformed();
         int last = text.length() - 1;

@@ -50,7 +50,8 @@ public final class Cells {
             case BOOL -> new byte[] {(byte) (cell.equals("true") ? 1 : 0)};
             case BYTEA -> blob(cell);
             case INT2 -> new Fields().int16(Short.parseShort(cell)).toBytes();
-            case INT4, OID -> new Fields().int32(Integer.parseInt(cell)).toBytes();
+            case INT4 -> new Fields().int32(Integer.parseInt(cell)).toBytes();
+            case OID -> new Fields().int32(Integer.parseUnsignedInt(cell)).toBytes();
             case INT8 -> new Fields().int64(Long.parseLong(cell)).toBytes();
             case FLOAT4 ->
                 new Fields()

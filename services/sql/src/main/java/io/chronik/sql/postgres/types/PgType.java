@@ -28,6 +28,20 @@ public record PgType(Scalar scalar, boolean isArray, int modifier) {
         return ALL.stream().filter(type -> type.oid() == oid).findFirst();
     }
 
+    /// By any of its names in PostgreSQL, in lower case.
+    public static Optional<PgType> ofName(String name) {
+        String usual = switch (name) {
+            case "int" -> "int4";
+            case "float" -> "float8";
+            case "decimal" -> "numeric";
+            case "char" -> "bpchar";
+            default -> name;
+        };
+        return ALL.stream()
+                .filter(type -> type.name().equals(usual) || type.sqlName().equals(usual))
+                .findFirst();
+    }
+
     /// Structs, maps and lists of anything nested become `json`. Types that PostgreSQL lacks become `text`.
     public static PgType ofEngine(String type) {
         Matcher list = LIST.matcher(type);
@@ -47,6 +61,7 @@ public record PgType(Scalar scalar, boolean isArray, int modifier) {
             case "USMALLINT", "INTEGER" -> Scalar.INT4;
             case "UINTEGER", "BIGINT" -> Scalar.INT8;
             case "UBIGINT", "HUGEINT", "UHUGEINT", "BIGNUM", "DECIMAL" -> Scalar.NUMERIC;
+            case "OID" -> Scalar.OID;
             case "FLOAT" -> Scalar.FLOAT4;
             case "DOUBLE" -> Scalar.FLOAT8;
             case "BLOB" -> Scalar.BYTEA;

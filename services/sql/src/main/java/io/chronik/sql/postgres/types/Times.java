@@ -1,6 +1,8 @@
 package io.chronik.sql.postgres.types;
 
+import io.chronik.sql.postgres.wire.PgError;
 import io.chronik.sql.postgres.wire.Replies.Fields;
+import io.chronik.sql.postgres.wire.SqlState;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
@@ -21,17 +23,13 @@ final class Times {
 
     private Times() {}
 
-    /// PostgreSQL writes the era last, and has no nanoseconds.
+    /// PostgreSQL writes the era last. Nanoseconds stay, though PostgreSQL has none.
     static String momentText(String text) {
-        int point = text.indexOf('.');
-        int end = point + 1;
-        while (point > 0 && end < text.length() && Character.isDigit(text.charAt(end))) end++;
-        String micros = point > 0 && end > point + 7 ? text.substring(0, point + 7) + text.substring(end) : text;
-        return micros.contains(BC) ? micros.replace(BC, "") + " BC" : micros;
+        return text.contains(BC) ? text.replace(BC, "") + " BC" : text;
     }
 
     static String intervalText(String text) {
-        String parts = text.replace("month", "mon");
+        String parts = text.replace("month", "mon").replaceAll("-1 (year|mon|day)\\b", "$0s");
         // After a negative part, a positive one carries its sign.
         return parts.replaceAll("(-\\d+ [a-z]+ )(?=\\d)", "$1+");
     }
@@ -54,7 +52,13 @@ final class Times {
     static long clockMicros(String text) {
         String[] parts = text.split(":", -1);
         long minutes = Long.parseLong(parts[0]) * 60 + Long.parseLong(parts[1]);
-        return minutes * 60_000_000 + new BigDecimal(parts[2]).movePointRight(6).longValue();
+        BigDecimal micros = new BigDecimal(parts[2]).movePointRight(6);
+        if (micros.stripTrailingZeros().scale() > 0)
+            throw new PgError(
+                    SqlState.DATA_EXCEPTION,
+                    "a time has nanoseconds, which PostgreSQL's binary format cannot hold; cast it to text to keep"
+                            + " them, or to timestamp, timestamptz or time to drop them");
+        return minutes * 60_000_000 + micros.longValue();
     }
 
     /// `microseconds int64 | days int32 | months int32`
