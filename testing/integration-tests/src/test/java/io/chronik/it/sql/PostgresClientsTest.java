@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// PostgreSQL's clients, from their packages, and the queries that Grafana's data source sends.
+/// PostgreSQL's clients, from their packages, and queries like those of Grafana, DBeaver and Metabase.
 @Tag("node")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -68,6 +68,7 @@ class PostgresClientsTest {
         assertThat(psql("SELECT table_name FROM information_schema.views LEFT JOIN information_schema.table_constraints"
                         + " USING (table_name) LEFT JOIN information_schema.key_column_usage USING (table_name)"))
                 .containsExactly("orders");
+        assertThat(psql("\\dp")).containsExactly("public|orders|table|||");
         assertThat(psql("\\dn")).containsExactly("latest|chronik", "public|chronik");
     }
 
@@ -163,12 +164,90 @@ class PostgresClientsTest {
         }
     }
 
+    /// The first has psycopg's parameters of each type, and the second SQLAlchemy, pandas and asyncpg.
+    @ParameterizedTest
+    @ValueSource(strings = {"postgres.py", "postgres_tools.py"})
+    void pythonClientsWork(String program) {
+        python(program, node.postgresUrl());
+    }
+
     @Test
-    void psycopgPassesParametersOfEachType() {
-        OtherClients.install("python");
-        List<String> line = new ArrayList<>(OtherClients.python("postgres.py"));
-        line.add(node.postgresUrl());
-        Command.run(LIMIT, line).expectSuccess();
+    void nodePostgresPassesArraysAndReadsValues() {
+        OtherClients.install("js");
+        Command.run(
+                        LIMIT,
+                        List.of(
+                                "node",
+                                OtherClients.SCRIPTS.resolve("js/postgres.js").toString(),
+                                node.postgresUrl()))
+                .expectSuccess();
+    }
+
+    @Test
+    void aStatementGivesTheResultOfPostgresqlOrIsInTheManual() {
+        try (PostgresServer postgres = new PostgresServer()) {
+            python("postgres_comparison.py", node.postgresUrl(), postgres.url(), "../../docs/sql/postgresql.md");
+        }
+    }
+
+    /// The relations, functions and casts with which DBeaver fills its navigator.
+    @Test
+    void dbeaverFindsSchemasTablesAndColumns() {
+        String described =
+                " LEFT OUTER JOIN pg_catalog.pg_description d ON d.objoid = x.oid AND d.objsubid = 0 AND d.classoid = ";
+        assertThat(
+                        psql(
+                                "SELECT current_schema(), session_user IS NOT NULL",
+                                "SELECT db.datname FROM pg_catalog.pg_database db WHERE datallowconn AND NOT datistemplate",
+                                "SELECT string_agg(word, ',') FROM pg_catalog.pg_get_keywords() WHERE word <> ALL ('{ilike,limit,offset,pivot}'::text[])"))
+                .containsExactly("public|t", "chronik", "qualify");
+        assertThat(psql("SELECT x.oid, x.*, d.description FROM pg_catalog.pg_namespace x" + described
+                        + "'pg_namespace'::regclass ORDER BY nspname"))
+                .contains("2200|2200|public|10||");
+        assertThat(
+                        psql(
+                                "SELECT format_type(nullif(x.typbasetype, 0), x.typtypmod), x.*, c.relkind FROM pg_catalog.pg_type x"
+                                        + " LEFT OUTER JOIN pg_catalog.pg_class c ON c.oid = x.typrelid WHERE c.relkind IS NULL OR c.relkind = 'c'"))
+                .anyMatch(line -> line.startsWith("|20|int8|"));
+        String table =
+                psql("SELECT x.oid, x.*, pg_catalog.pg_get_expr(x.relpartbound, x.oid), pg_catalog.pg_get_partkeydef(x.oid)"
+                                + " FROM pg_catalog.pg_class x" + described
+                                + "'pg_class'::regclass WHERE x.relnamespace = 2200 AND x.relkind NOT IN ('i', 'I', 'c')")
+                        .getFirst()
+                        .split("\\|", -1)[0];
+        assertThat(psql("""
+                SELECT c.relname, a.*, pg_catalog.pg_get_expr(ad.adbin, ad.adrelid, true), dep.objid
+                FROM pg_catalog.pg_attribute a INNER JOIN pg_catalog.pg_class c ON (a.attrelid = c.oid)
+                LEFT OUTER JOIN pg_catalog.pg_attrdef ad ON (a.attrelid = ad.adrelid AND a.attnum = ad.adnum)
+                LEFT OUTER JOIN pg_depend dep ON dep.refobjid = a.attrelid AND dep.deptype = 'i' AND dep.classid = dep.refclassid
+                WHERE NOT a.attisdropped AND c.oid = %s ORDER BY a.attnum""".formatted(table))).anyMatch(line -> line.startsWith("orders|" + table + "|amount|701|"));
+        assertThat(psql(
+                        "SELECT c.*, CASE WHEN c.contype = 'c' THEN \"substring\"(pg_get_constraintdef(c.oid), 7) END FROM pg_catalog.pg_constraint c WHERE c.conrelid = "
+                                + table,
+                        "SELECT i.*, i.indkey AS keys, pg_catalog.pg_relation_size(i.indexrelid), pg_catalog.pg_stat_get_numscans(i.indexrelid) FROM pg_catalog.pg_index i",
+                        "SELECT p.*, pg_catalog.pg_get_expr(p.proargdefaults, 0) FROM pg_catalog.pg_proc p WHERE p.pronamespace = 2200",
+                        "SELECT description FROM pg_shdescription JOIN pg_database ON objoid = pg_database.oid"))
+                .isEmpty();
+    }
+
+    /// The relations, functions and casts of Metabase's sync, which quotes every name.
+    @Test
+    void metabaseFindsTablesFieldsAndKeys() {
+        assertThat(psql("""
+                SELECT "n"."nspname", "c"."relname", NULLIF("stat"."n_live_tup", 0),
+                  pg_catalog.has_any_column_privilege(current_user, "c"."oid", 'select'), has_table_privilege("c"."oid", 'delete')
+                FROM "pg_catalog"."pg_class" AS "c" INNER JOIN "pg_catalog"."pg_namespace" AS "n" ON "c"."relnamespace" = "n"."oid"
+                LEFT JOIN "pg_stat_user_tables" AS "stat" ON "n"."nspname" = "stat"."schemaname" AND "c"."relname" = "stat"."relname"
+                WHERE "n"."nspname" !~ '^pg_' AND c.relkind IN ('r', 'v') ORDER BY 1""")).containsExactly("latest|orders||t|f", "public|orders||t|f");
+        assertThat(psql("""
+                SELECT "c"."column_name", FORMAT('%s', "c"."udt_name"), "is_identity" <> 'NO', "is_generated" = 'ALWAYS',
+                  COL_DESCRIPTION(CAST(CAST(FORMAT('%I.%I', CAST("c"."table_schema" AS TEXT), "c"."table_name") AS REGCLASS) AS OID), 1)
+                FROM "information_schema"."columns" AS "c"
+                WHERE c.table_schema !~ '^information_schema|pg_' AND ("c"."table_schema" IN ('public'))""")).contains("amount|float8|f|f|", "tags|_text|f|f|");
+        assertThat(psql("""
+                SELECT "a"."attname" FROM "pg_constraint" AS "c" INNER JOIN "pg_attribute" AS "a" ON "c"."conrelid" = "a"."attrelid"
+                WHERE ("c"."contype" = 'f'::char) AND ("a"."attnum" = ANY(c.conkey))""", "SELECT typname FROM pg_type t WHERE t.oid IN (SELECT DISTINCT enumtypid FROM pg_enum e)"))
+                .isEmpty();
     }
 
     @Test
@@ -179,7 +258,7 @@ class PostgresClientsTest {
                         "SELECT extversion FROM pg_extension WHERE extname = 'timescaledb'"))
                 .singleElement()
                 .asString()
-                .matches("1\\d00(\\.0)?");
+                .isEqualTo("1500");
         assertThat(psql("""
                 SELECT CASE WHEN %s THEN quote_ident(table_name) ELSE quote_ident(table_schema) || '.' || quote_ident(table_name) END
                 AS "table" FROM information_schema.tables
@@ -200,6 +279,13 @@ class PostgresClientsTest {
                 SELECT floor(extract(epoch from _timestamp)/60)*60 AS "time", sum(amount) FROM orders
                 WHERE _timestamp BETWEEN '2026-01-02T00:00:00.123Z' AND '2026-01-04T00:00:00Z' GROUP BY 1 ORDER BY 1""", "SELECT floor((id)/2)*2 AS \"time\" FROM orders WHERE id >= 3 AND id <= 1767225600"))
                 .containsExactly("1767312000|2.5", "1767398400|3.5", "2");
+    }
+
+    private static void python(String program, String... arguments) {
+        OtherClients.install("python");
+        List<String> line = new ArrayList<>(OtherClients.python(program));
+        line.addAll(List.of(arguments));
+        Command.run(LIMIT, line).expectSuccess();
     }
 
     private List<String> psql(String... commands) {

@@ -1,0 +1,38 @@
+package io.chronik.it.sql;
+
+import io.chronik.it.node.Command;
+import io.chronik.it.node.Ports;
+import io.chronik.it.node.Prerequisites;
+import io.chronik.it.node.TempDirs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// An empty PostgreSQL server on loopback.
+final class PostgresServer implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final int NOT_INSTALLED = 3;
+
+    private final Path directory = TempDirs.create("chronik-it-postgresql");
+    private final int port = Ports.free(1);
+
+    PostgresServer() {
+        Command.Result result = run("start");
+        if (result.exitCode() == NOT_INSTALLED) Prerequisites.missing("Debian's package postgresql");
+        result.expectSuccess();
+    }
+
+    String url() {
+        return "postgresql://postgres@127.0.0.1:" + port + "/postgres";
+    }
+
+    private Command.Result run(String action) {
+        return Command.run(LIMIT, List.of("./postgresql.sh", action, directory.toString(), String.valueOf(port)));
+    }
+
+    @Override
+    public void close() {
+        run("stop").expectSuccess();
+        TempDirs.delete(directory);
+    }
+}
