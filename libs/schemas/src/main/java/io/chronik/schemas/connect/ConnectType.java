@@ -107,8 +107,10 @@ public sealed interface ConnectType {
                         ? "24:00:00"
                         : DateTimeFormatter.ISO_LOCAL_TIME.format(instant.atOffset(ZoneOffset.UTC));
             }
-            if (count == INFINITY) return "infinity";
-            if (count == MINUS_INFINITY) return "-infinity";
+            // Debezium also uses the ends of the range. In nanoseconds they are ordinary times, in 1677 and 2262.
+            boolean endsAreInfinite = fractionDigits < 9;
+            if (count == INFINITY || (endsAreInfinite && count == Long.MAX_VALUE)) return "infinity";
+            if (count == MINUS_INFINITY || (endsAreInfinite && count == Long.MIN_VALUE)) return "-infinity";
             return dataType == Scalar.TIMESTAMP
                     ? instant.toString()
                     : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(instant.atOffset(ZoneOffset.UTC));

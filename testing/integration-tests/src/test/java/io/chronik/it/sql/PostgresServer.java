@@ -6,7 +6,7 @@ import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.TempDirs;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 
 /// An empty PostgreSQL server on loopback.
 final class PostgresServer implements AutoCloseable {
@@ -16,18 +16,24 @@ final class PostgresServer implements AutoCloseable {
     private final Path directory = TempDirs.create("chronik-it-postgresql");
     private final int port = Ports.free(1);
 
-    PostgresServer() {
-        Command.Result result = run("start");
+    /// `settings` are `name=value`.
+    PostgresServer(String... settings) {
+        Command.Result result = run("start", settings);
         if (result.exitCode() == NOT_INSTALLED) Prerequisites.missing("Debian's package postgresql");
         result.expectSuccess();
+    }
+
+    int port() {
+        return port;
     }
 
     String url() {
         return "postgresql://postgres@127.0.0.1:" + port + "/postgres";
     }
 
-    private Command.Result run(String action) {
-        return Command.run(LIMIT, List.of("./postgresql.sh", action, directory.toString(), String.valueOf(port)));
+    private Command.Result run(String action, String... settings) {
+        Stream<String> start = Stream.of("./postgresql.sh", action, directory.toString(), String.valueOf(port));
+        return Command.run(LIMIT, Stream.concat(start, Stream.of(settings)).toList());
     }
 
     @Override

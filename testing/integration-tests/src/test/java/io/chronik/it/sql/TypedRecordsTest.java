@@ -1,5 +1,7 @@
 package io.chronik.it.sql;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -165,7 +167,7 @@ class TypedRecordsTest {
         command.addAll(List.of(options));
         Command.Result result = Command.run(Duration.ofMinutes(1), command);
         result.expectSuccess();
-        return result.out().lines();
+        return new String(result.out().getBytes(ISO_8859_1), UTF_8).lines();
     }
 
     private void checkConsumers(Case each) {

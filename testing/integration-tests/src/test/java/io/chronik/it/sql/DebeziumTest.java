@@ -1,0 +1,205 @@
+package io.chronik.it.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.it.files.OtherClients;
+import io.chronik.it.node.Ports;
+import io.chronik.it.node.Service;
+import io.chronik.it.node.TempDirs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Follows `docs/debezium.md` with its own files, while rows change. PostgreSQL judges whether each cell is its value.
+@Tag("ecosystem")
+@Timeout(600)
+class DebeziumTest {
+    private static final Path PAGE = Path.of("../../docs/debezium.md");
+    private static final String LATEST = "latest.\"shop.public.items\"";
+
+    /// A type, and values of it.
+    private static final List<List<String>> COLUMNS = List.of(
+            List.of("smallint", "-32768", "7"),
+            List.of("integer", "2147483647", "0"),
+            List.of("bigint", "9007199254740993", "-9223372036854775808"),
+            List.of("numeric(12,2)", "19.99", "-0.01", "0"),
+            List.of("numeric(38,10)", "1234567890123456789012345678.0123456789"),
+            List.of("numeric", "0.1", "123456789012345678901.000001", "5"),
+            List.of("real", "0.1", "3.4e38", "NaN"),
+            List.of("double precision", "0.30000000000000004", "-Infinity", "1e-300"),
+            List.of("boolean", "true", "false"),
+            List.of("text", "Zoë said \"=1\"\n😀", "", "2024-03-04", "007"),
+            List.of("varchar(10)", "abc"),
+            List.of("char(3)", "a"),
+            List.of("uuid", "123e4567-e89b-12d3-a456-426614174000"),
+            List.of("date", "2024-02-29", "1901-01-01", "infinity", "-infinity"),
+            List.of("time", "13:45:00.000001", "00:00:00", "24:00:00"),
+            List.of("timestamp", "2024-03-31 02:30:00.123456", "1969-12-31 23:59:59.999999", "infinity", "-infinity"),
+            List.of("timestamp(3)", "2024-03-04 10:00:00.123"),
+            List.of("timestamptz", "2024-03-04 10:00:00.123456+05:30", "infinity"),
+            List.of("interval", "1 year 2 months 3 days 04:05:06.789"),
+            List.of("bytea", "\\x00ff5c", "\\x"),
+            List.of("jsonb", "{\"a\": [1, 2.50, null]}", "7"),
+            List.of("integer[]", "{1,NULL,3}", "{}"),
+            List.of("text[]", "{\"a b\",\"\"}"),
+            List.of("numeric(6,2)[]", "{1.50,-2.00}"),
+            List.of("mood", "sad", "glad"),
+            List.of("inet", "192.168.0.1/24"));
+
+    private final Path directory = TempDirs.create("chronik-it-debezium");
+    private final Random random = new Random(0);
+
+    @AutoClose
+    private final PostgresServer server = new PostgresServer("wal_level=logical");
+
+    @AutoClose
+    private final SqlNode node = new SqlNode();
+
+    @Test
+    void theLatestRecordsEqualTheTable() throws Exception {
+        try (Connection database = DriverManager.getConnection(
+                        "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?user=postgres");
+                Statement sql = database.createStatement();
+                Connection chronik = node.connect("")) {
+            // Given
+            sql.execute(
+                    "CREATE TYPE mood AS ENUM ('sad', 'glad'); CREATE TABLE items (id integer PRIMARY KEY, large text, stock integer DEFAULT 5"
+                            + IntStream.range(0, COLUMNS.size())
+                                    .mapToObj(i -> ", c" + i + " " + type(i))
+                                    .collect(Collectors.joining())
+                            + ")");
+            sql.execute(blocks("sql").getFirst());
+            change(database, 100);
+            sql.execute(
+                    "UPDATE items SET stock = NULL, large = (SELECT string_agg(md5(n::text), '') FROM generate_series(1, 500) n) WHERE id < 5");
+
+            // When
+            try (Service worker = worker().start()) {
+                change(database, 300);
+                Awaitility.await("the snapshot")
+                        .atMost(Duration.ofMinutes(3))
+                        .ignoreExceptions()
+                        .until(() ->
+                                !node.query("SELECT id FROM " + LATEST).rows().isEmpty());
+                change(database, 600);
+                sql.execute("INSERT INTO items (id) VALUES (-1)");
+                SqlNode.eventually(() -> assertThat(node.query("SELECT count(*) FROM " + LATEST + " WHERE id = -1")
+                                .rows())
+                        .as(worker::tail)
+                        .containsExactly("1"));
+            }
+
+            // Then
+            assertThat(differences(database, chronik)).isEmpty();
+            assertThat(node.query("SELECT DISTINCT typeof(c3), typeof(c13), typeof(c14), typeof(c15), typeof(c17) FROM "
+                                    + LATEST)
+                            .rows())
+                    .containsExactly("DECIMAL(12,2)|DATE|TIME|TIMESTAMP|TIMESTAMP WITH TIME ZONE");
+        }
+        TempDirs.delete(directory);
+    }
+
+    private static String type(int column) {
+        return COLUMNS.get(column).getFirst();
+    }
+
+    private static List<String> blocks(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> block.group(1).stripIndent())
+                .toList();
+    }
+
+    private Service worker() throws IOException {
+        OtherClients.install("debezium");
+        List<String> files = blocks("properties");
+        Path worker = Files.writeString(
+                directory.resolve("worker.properties"),
+                files.getFirst()
+                        .replace("127.0.0.1:9092", node.process().bootstrap())
+                        .replace("8083", String.valueOf(Ports.free(1)))
+                        .replace(
+                                "connect.offsets",
+                                directory.resolve("connect.offsets") + "\nplugin.discovery=service_load"));
+        Path connector = Files.writeString(
+                directory.resolve("shop.properties"), files.getLast().replace("5432", String.valueOf(server.port())));
+        return Service.java(
+                directory.resolve("worker.log"),
+                OtherClients.classPath("debezium"),
+                "org.apache.kafka.connect.cli.ConnectStandalone",
+                worker.toString(),
+                connector.toString());
+    }
+
+    /// Inserts, updates and deletes rows. The first five stay.
+    private void change(Connection database, int times) throws SQLException {
+        for (int i = 0; i < times; i++) {
+            int id = random.nextInt(40);
+            int column = random.nextInt(COLUMNS.size());
+            List<String> values = COLUMNS.get(column);
+            int choice = random.nextInt(values.size());
+            boolean deletes = id >= 5 && random.nextInt(30) == 0;
+            try (PreparedStatement change = database.prepareStatement(
+                    deletes
+                            ? "DELETE FROM items WHERE id = ?"
+                            : "INSERT INTO items (id, c%d) VALUES (?, ?::%s) ON CONFLICT (id) DO UPDATE SET c%d = excluded.c%d"
+                                    .formatted(column, type(column), column, column))) {
+                change.setInt(1, id);
+                if (!deletes) change.setString(2, choice == 0 ? null : values.get(choice));
+                change.execute();
+            }
+        }
+    }
+
+    private static List<String> differences(Connection database, Connection chronik) throws SQLException {
+        Map<String, String> types = new HashMap<>(Map.of("large", "text", "stock", "integer"));
+        for (int i = 0; i < COLUMNS.size(); i++) types.put("c" + i, type(i));
+        List<String> differences = new ArrayList<>();
+        int count = 0;
+        try (Statement query = chronik.createStatement();
+                ResultSet rows = query.executeQuery("SELECT * FROM " + LATEST)) {
+            for (; rows.next(); count++) {
+                for (var column : types.entrySet()) {
+                    String cell = rows.getString(column.getKey());
+                    String condition = "id = %d AND %s IS NOT DISTINCT FROM ?::%s"
+                            .formatted(rows.getInt("id"), column.getKey(), column.getValue());
+                    if (count(database, condition, cell) == 0) differences.add(condition + " with " + cell);
+                }
+            }
+        }
+        assertThat(count).isEqualTo(count(database, "?::text IS NULL", null));
+        return differences;
+    }
+
+    private static int count(Connection database, String condition, @Nullable String value) throws SQLException {
+        try (PreparedStatement query = database.prepareStatement("SELECT count(*) FROM items WHERE " + condition)) {
+            query.setString(1, value);
+            try (ResultSet result = query.executeQuery()) {
+                result.next();
+                return result.getInt(1);
+            }
+        }
+    }
+}
