@@ -77,7 +77,8 @@ public sealed interface ConnectType {
         private static final long INFINITY = 9_223_372_036_825_200_000L;
 
         private static final long MINUS_INFINITY = -9_223_372_036_832_400_000L;
-        private static final long INFINITE_DATE = -2_147_472_692;
+        private static final long INFINITE_DATE = 2_146_033_979;
+        private static final long INFINITE_DATE_OF_OLDER_RELEASES = -2_147_472_692;
         private static final long MINUS_INFINITE_DATE = -2_147_472_691;
         private static final long SECONDS_PER_DAY = 86_400;
 
@@ -94,7 +95,7 @@ public sealed interface ConnectType {
         /// ISO 8601, or null for a number that is no such time.
         public @Nullable String decode(long count) {
             if (dataType == Scalar.DATE) {
-                if (count == INFINITE_DATE) return "infinity";
+                if (count == INFINITE_DATE || count == INFINITE_DATE_OF_OLDER_RELEASES) return "infinity";
                 if (count == MINUS_INFINITE_DATE) return "-infinity";
                 return count == (int) count ? LocalDate.ofEpochDay(count).toString() : null;
             }

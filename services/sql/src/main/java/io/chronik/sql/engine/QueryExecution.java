@@ -181,9 +181,7 @@ final class QueryExecution {
         return sink.accept(part);
     }
 
-    /// Before the first rows fix the columns, looks at records that the scans have not read. Returns whether the
-    /// columns
-    /// have changed.
+    /// Before the first rows fix the columns, looks at records that the scans have not read. True if the columns changed.
     private boolean surveyUnread(UserStatement.Action action, ResultReader.Part part, TopicTables opened) {
         if (action != UserStatement.Action.RUN || query.output() == SqlQuery.Output.COLUMNS) return false;
         // DuckDB skips a scan whose rows do not matter for the columns that it was given.
