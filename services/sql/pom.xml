@@ -31,6 +31,7 @@
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>linux_arm64</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-testkit</artifactId><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><scope>test</scope></dependency>

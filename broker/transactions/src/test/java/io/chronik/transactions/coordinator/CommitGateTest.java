@@ -36,6 +36,20 @@ class CommitGateTest {
     }
 
     @Test
+    void aQueryDoesNotEndThePauseOfABackup() {
+        ProducerAndEpoch producer = node.begun();
+        pause(1_000);
+        node.transactions.pauseCommits(1, 1_000).getFirst().join();
+        var commit = node.end(producer, true);
+
+        node.transactions.pauseCommits(1, 0).getFirst().join();
+
+        assertThat(commit).isNotDone();
+        pause(0);
+        assertThat(commit).isCompleted();
+    }
+
+    @Test
     void aPauseEndsByItselfAndTheCountShowsIt() {
         ProducerAndEpoch producer = node.begun();
         CommitPause.Shard paused = pause(1_000);

@@ -40,7 +40,7 @@ final class CsvColumns {
     }
 
     private void survey() {
-        CsvTable.Cursor rows = table.new Cursor();
+        CsvTable.Rows rows = table.new Rows();
         boolean guarded = false;
         CsvTable.Row last = null;
         for (CsvTable.Row row = rows.next(); row != null; row = rows.next()) {

@@ -58,7 +58,7 @@ public final class CsvRecords implements RecordSource {
 
     @Override
     public Cursor open() {
-        CsvTable.Cursor rows = table.new Cursor();
+        CsvTable.Rows rows = table.new Rows();
         return () -> Optional.ofNullable(rows.next()).map(row -> new Entry(key(row), value(row)));
     }
 

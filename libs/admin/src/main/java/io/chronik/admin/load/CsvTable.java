@@ -75,11 +75,11 @@ final class CsvTable {
         return "\"" + (text.length() > 40 ? text.substring(0, 40) + "..." : text).replaceAll("\\p{Cc}", "?") + "\"";
     }
 
-    final class Cursor {
+    final class Rows {
         private final CsvRows rows = dialect.open();
         private long skippedRows;
 
-        Cursor() {
+        Rows() {
             if (header != null) {
                 var _ = rows.nextNotBlank();
             }

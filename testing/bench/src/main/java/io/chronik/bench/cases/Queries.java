@@ -22,14 +22,16 @@ public record Queries(int records) {
     public static final String VECTORS = "search-vectors";
 
     private interface Measurement {
-        Measured on(QueriedNode node) throws Exception;
+        Measured on(QueriedNode node, double startSeconds) throws Exception;
     }
 
     void addTo(List<Case> cases, List<String> brokers) {
-        cases.add(new Case.Lifecycle(SQL, brokers, 3, onNode(node -> new SqlMeasurement(node, records).run())));
-        cases.add(new Case.Lifecycle(TEXT, brokers, 1, onNode(node -> new SearchMeasurement(node, records).run())));
         cases.add(new Case.Lifecycle(
-                VECTORS, brokers, 1, onNode(node -> new VectorMeasurement(node, records / 100).run())));
+                SQL, brokers, 3, onNode((node, start) -> new SqlMeasurement(node, records, start).run())));
+        cases.add(
+                new Case.Lifecycle(TEXT, brokers, 1, onNode((node, _) -> new SearchMeasurement(node, records).run())));
+        cases.add(new Case.Lifecycle(
+                VECTORS, brokers, 1, onNode((node, _) -> new VectorMeasurement(node, records / 100).run())));
     }
 
     private static Case.LifecycleRun onNode(Measurement measurement) {
@@ -38,9 +40,9 @@ public record Queries(int records) {
                 String address = "127.0.0.1:" + port.handOver().getPort();
                 try (BrokerCluster cluster =
                         BrokerCluster.start(recipe.with(Map.of("chronik.http.listener", address)), work, 1)) {
-                    FirstContact.awaitMetadata(cluster.node(1));
+                    double startSeconds = FirstContact.awaitMetadata(cluster.node(1));
                     try (QueriedNode node = new QueriedNode(cluster.target(), new HttpCalls(address), work)) {
-                        return measurement.on(node);
+                        return measurement.on(node, startSeconds);
                     }
                 }
             } catch (Exception e) {

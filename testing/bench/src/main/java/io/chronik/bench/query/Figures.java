@@ -8,6 +8,8 @@ public final class Figures {
     public static final String COPIES_RATIO = "copiesTimeRatio";
     public static final String BYTES_PERCENT = "timeRangeBytesPercent";
     public static final String MEMORY_RATIO = "tenfoldMemoryRatio";
+    public static final String FIRST_RATIO = "firstAnswerRatio";
+    public static final String NEW_CHILD_RATIO = "newChildTimeRatio";
     public static final String FIRST_SECONDS = "firstAnswerSeconds";
     public static final String INDEXING_RATIO = "indexingRateRatio";
     public static final String SIZE_RATIO = "indexSizeRatio";

@@ -19,10 +19,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /// A GROUP BY over a topic, beside DuckDB reading the same records from a JSON file. Every answer must equal DuckDB's.
-public record SqlMeasurement(QueriedNode node, int records) {
+///
+/// @param startSeconds how long the node took to start
+public record SqlMeasurement(QueriedNode node, int records, double startSeconds) {
     private static final String GROUP_BY =
             "SELECT country, status, count(*), sum(cents) FROM %s GROUP BY ALL ORDER BY ALL";
     private static final int TURNS = 5;
+    private static final int NEW_CHILD_TURNS = 3;
     private static final int PRODUCER_TURNS = 3;
 
     private record Turns(double seconds, double peerSeconds) {}
@@ -35,14 +38,16 @@ public record SqlMeasurement(QueriedNode node, int records) {
         try (Connection duckDb = DriverManager.getConnection("jdbc:duckdb:")) {
             // The first query of a node also unpacks DuckDB's library.
             node.query("SELECT 1");
-            endChildren();
-            double firstSeconds = Timing.seconds(() -> node.query("SELECT 1"));
+            double firstSeconds = secondsInNewChildren("SELECT 1");
             double smallBytes = peakResidentBytes(groupBy(node.fill(new Payments(records / 10))));
             double largeBytes = peakResidentBytes(query);
+            double newChildSeconds = secondsInNewChildren(query);
             Turns log = inTurns(query, duckDb, file);
             Measured measured = producersDuring(query)
                     .with(Figures.MILLIONS, records / 1e6)
                     .with(Figures.FIRST_SECONDS, firstSeconds)
+                    .with(Figures.FIRST_RATIO, firstSeconds / startSeconds)
+                    .with(Figures.NEW_CHILD_RATIO, newChildSeconds / log.seconds())
                     .with(Figures.MEMORY_RATIO, largeBytes / smallBytes)
                     .with(Metric.RESIDENT_MB, largeBytes / 1e6)
                     .with(Figures.LOG_SECONDS, log.seconds())
@@ -102,6 +107,15 @@ public record SqlMeasurement(QueriedNode node, int records) {
         if (!answer.rows().equals(List.of(List.of(Integer.toString(count)))))
             throw new IllegalStateException("wrong count: " + answer.rows());
         return answer.bytesRead();
+    }
+
+    private double secondsInNewChildren(String query) throws Exception {
+        List<Double> seconds = new ArrayList<>();
+        for (int turn = 0; turn < NEW_CHILD_TURNS; turn++) {
+            endChildren();
+            seconds.add(Timing.seconds(() -> node.query(query)));
+        }
+        return Timing.median(seconds);
     }
 
     private long peakResidentBytes(String query) throws IOException {

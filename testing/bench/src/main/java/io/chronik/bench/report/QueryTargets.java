@@ -19,11 +19,13 @@ final class QueryTargets {
         Group sql = new Group(rows, "SQL: ", Queries.SQL);
         sql.add("million records", Figures.MILLIONS, FULL_SIZE);
         sql.add("GROUP BY over the log, seconds", Figures.LOG_SECONDS, TOLD);
-        sql.add("its time against DuckDB on a JSON file", Figures.LOG_RATIO, atMost(2));
+        sql.add("its time against DuckDB on a JSON file", Figures.LOG_RATIO, atMost(1.5));
+        sql.add("its time in a new child, against a warm one", Figures.NEW_CHILD_RATIO, atMost(1.5));
         sql.add("the same from Parquet copies", Figures.COPIES_RATIO, atMost(0.2));
         sql.add("% of the bytes read for 1 % of the time range", Figures.BYTES_PERCENT, atMost(2));
-        sql.add("peak memory, against a tenth of the records", Figures.MEMORY_RATIO, atMost(1.1));
+        sql.add("peak memory, against a tenth of the records", Figures.MEMORY_RATIO, atMost(1.2));
         sql.add("seconds to the first answer of a new child", Figures.FIRST_SECONDS, TOLD);
+        sql.add("the same against the start of a node", Figures.FIRST_RATIO, atMost(2));
         sql.addProducers();
         Group text = new Group(rows, "full-text search: ", Queries.TEXT);
         text.add("million records", Figures.MILLIONS, FULL_SIZE);

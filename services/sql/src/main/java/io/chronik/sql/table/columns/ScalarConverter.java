@@ -36,6 +36,16 @@ public final class ScalarConverter {
 
     /// Returns false if the value needs a wider type.
     public boolean convert(DataType type, byte[] in, int start, int end) {
+        // The most common values stay out of the large method, which the JIT compiler does not inline.
+        if (type == Scalar.STRING && in[start] == '"') return text(JsonStrings.unquote(in, start, end));
+        if (type == Scalar.LONG) {
+            longValue = JsonNumbers.toSmallCount(in, start, end);
+            if (longValue >= 0) return true;
+        }
+        return convertAny(type, in, start, end);
+    }
+
+    private boolean convertAny(DataType type, byte[] in, int start, int end) {
         boolean isString = in[start] == '"';
         int from = isString ? start + 1 : start;
         int to = isString ? end - 1 : end;
@@ -43,8 +53,7 @@ public final class ScalarConverter {
             return JsonNumbers.isNumber(in, start, end) && toDecimal(decimal, in, from, to);
         Scalar scalar = (Scalar) type;
         return switch (scalar) {
-            case UNKNOWN, NUMBER -> false;
-            case STRING -> isString && text(JsonStrings.unquote(in, start, end));
+            case UNKNOWN, NUMBER, STRING -> false;
             case MIXED ->
                 in[start] != '{'
                         && in[start] != '['

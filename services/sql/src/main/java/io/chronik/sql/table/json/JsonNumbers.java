@@ -83,6 +83,18 @@ public final class JsonNumbers {
         return true;
     }
 
+    /// The value if it consists of at most 18 digits, otherwise -1.
+    public static long toSmallCount(byte[] in, int start, int end) {
+        if (end - start > SAFE_LONG_DIGITS) return -1;
+        long value = 0;
+        for (int at = start; at < end; at++) {
+            int digit = in[at] - '0';
+            if (digit < 0 || digit > 9) return -1;
+            value = value * 10 + digit;
+        }
+        return value;
+    }
+
     private static int digitCount(byte[] in, int start, int end) {
         return end - start - (in[start] == '-' ? 1 : 0);
     }
