@@ -14,8 +14,9 @@ final class ColumnSurvey {
     /// A cell, for messages.
     record Example(long line, String text) {}
 
-    /// A number would lose the sign or the zeros of a phone number or an id.
-    private static final Pattern CODE = Pattern.compile("\\+.*|-?0\\d.*");
+    /// A number would lose the sign or the zeros of a phone number or an id. Programs write an exponent with a
+    /// sign or after a fraction, so `12E3` is an id too.
+    private static final Pattern CODE = Pattern.compile("\\+.*|-?0\\d.*|\\d+[eE]\\d+");
 
     /// Beyond 64 bits it is an id, which most JSON parsers would round.
     private static final Pattern LONG_INTEGER = Pattern.compile("-?\\d{19,400}");

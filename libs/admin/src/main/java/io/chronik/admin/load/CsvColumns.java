@@ -60,6 +60,10 @@ final class CsvColumns {
         if (last != null && label != null && TOTAL.matcher(label).matches()) {
             notices.accept("line " + last.line() + " looks like a row of totals, and is loaded like the other rows");
         }
+        if (table.hasSurplusComma()) {
+            notices.accept("the rows have an empty cell more than the header; if a number has a decimal comma and no"
+                    + " quotes, it is loaded as two cells");
+        }
         if (rows.skippedRows() > 0) {
             notices.accept("empty rows are skipped (" + rows.skippedRows() + "); --keep-empty-rows loads them");
         }

@@ -66,6 +66,13 @@ final class CsvTable {
         return names;
     }
 
+    /// Whether the rows end with a comma that the header lacks, as they would if each had a decimal comma.
+    boolean hasSurplusComma() {
+        return delimiter() == ','
+                && header != null
+                && rowWidth > Math.max(names.size(), header.cells().size());
+    }
+
     char delimiter() {
         return dialect.delimiter();
     }

@@ -56,6 +56,7 @@ class LoadTest {
         'a','b'/'1','x/''y'''            @ {'a':1,'b':'x\\n\\'y\\''}
         a,b/1.234,5' disk                @ {'a':1.234,'b':'5\\' disk'}
         a,b/10115,+4930/01067,4940       @ {'a':'10115','b':'+4930'} {'a':'01067','b':'4940'}
+        a,b/12E3,1.5E3/7001,2            @ {'a':'12E3','b':1.5E3} {'a':'7001','b':2}
         a,b/9007199254740993,12345678901234567890 @ {'a':9007199254740993,'b':'12345678901234567890'}
         a,b/nan,Nan/-inf,x/1e-07,y       @ {'a':'NaN','b':'Nan'} {'a':'-Infinity','b':'x'} {'a':1e-07,'b':'y'}
         a,b/TRUE,NaN/false,1.5           @ {'a':true,'b':'NaN'} {'a':false,'b':1.5}
@@ -91,6 +92,13 @@ class LoadTest {
         assertThatThrownBy(() -> load(text(csv), DETECT))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining(json(message));
+    }
+
+    @Test
+    void aCommaMoreThanInTheHeaderIsReported() throws IOException {
+        assertThat(load(text("id,price,note/1,19,99,/2,5,50,"), DETECT)).hasSize(2);
+
+        assertThat(notices).singleElement().asString().contains("decimal comma");
     }
 
     @Test

@@ -32,10 +32,13 @@ class DecodingTest {
     private static final byte[] OPEN_1 = {2, 0};
     private static final UUID GUID = new UUID(1, 2);
 
-    private final RegistryClient client =
-            new RegistryClient(request -> request.path().contains("9")
-                    ? RegistryResponse.error(40403, "not found")
-                    : RegistryResponse.ok(Json.line(Map.of("schema", SCHEMA))));
+    private final RegistryClient client = new RegistryClient(request -> request.path()
+                    .contains("9")
+            ? RegistryResponse.error(40403, "not found")
+            : RegistryResponse.ok(
+                    request.path().contains("versions") || request.path().containsAll(List.of("guids", "ids"))
+                            ? "[]"
+                            : Json.line(Map.of("schema", SCHEMA))));
     private final Decoding decoding = new Decoding(new RecordDecoder(client, new SchemaCache(), () -> 0), "orders");
     private final Header[] idHeader = {
         new RecordHeader(WireFormat.VALUE_HEADER, WireFormat.header(GUID, SchemaType.AVRO, List.of()))
@@ -62,7 +65,7 @@ class DecodingTest {
     }
 
     @Test
-    void longIntegersOfProtobufAreComparedAsNumbers() {
+    void numbersInQuotesAreComparedAsNumbers() {
         String schema = "syntax = \"proto3\"; message M { int64 n = 1; }";
         RegistryClient protobuf = new RegistryClient(
                 _ -> RegistryResponse.ok(Json.line(Map.of("schemaType", "PROTOBUF", "schema", schema))));
@@ -75,7 +78,7 @@ class DecodingTest {
 
         assertThat(search("value.n>20", false, 100, how))
                 .extracting(FoundRecord::offset)
-                .containsExactly(6L);
+                .containsExactly(6L, 7L);
     }
 
     @Test
