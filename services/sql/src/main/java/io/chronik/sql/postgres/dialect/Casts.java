@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 /// Casts to PostgreSQL's types.
 final class Casts {
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,19}(\\.\\d{1,19})?");
+    private static final Pattern YEAR_LAST = Pattern.compile("\\s*\\d{1,2}[-/. ]\\d{1,2}[-/. ]\\d");
     private static final Set<String> OBJECT_TYPES = Set.of("regclass", "regtype", "regnamespace");
 
     private final Environment environment;
@@ -63,6 +64,8 @@ final class Casts {
         if (target.name().matches("_?int\\d") && value.contains("."))
             throw new PgError(
                     SqlState.INVALID_TEXT, "a text with a fraction is no " + target.sqlName() + "; cast it to numeric");
+        if (target.category() == 'D' && YEAR_LAST.matcher(value).lookingAt())
+            throw new PgError(SqlState.INVALID_TEXT, "a date must start with a year of four digits, as in 2024-03-05");
         if (target.isArray() && !value.startsWith("[")) return Optional.of(SqlNames.literal(ArrayText.toEngine(value)));
         if (target.isArray()) return Optional.empty();
         if (target.scalar() == Scalar.BYTEA && value.matches("\\\\x\\p{XDigit}*+"))

@@ -50,6 +50,7 @@ public final class Dialect {
 
     /// @param arguments one for each parameter of the query
     public static Rewritten rewrite(SqlText sql, List<Argument> arguments, Environment environment) {
+        Unsupported.reject(sql);
         Dialect dialect = new Dialect(sql, arguments, environment);
         return new Rewritten(dialect.range(0, sql.size()).text(), dialect.arguments);
     }

@@ -53,7 +53,7 @@ final class Functions {
                             // The engine would round the result to the scale of a decimal.
                             case "percentile_cont" ->
                                 name + "(" + list(arguments) + ")"
-                                        + suffix.replaceFirst("(?i)order\\s+by", "$0 CAST(1 AS DOUBLE) *");
+                                        + suffix.replaceFirst("(?i)order\\s+by", "$0 CAST(0 AS DOUBLE) +");
                             case "every" -> "bool_and" + all;
                             case "json_agg", "jsonb_agg" -> "to_json(list" + all + ")";
                             default -> null;
@@ -138,7 +138,9 @@ final class Functions {
                         + (name.equals("to_date") ? " AS DATE)" : " AS TIMESTAMPTZ)");
             case "regexp_match", "regexp_matches" -> TextPatterns.matches(name, all);
             case "substring" ->
-                all.size() == 2 && second.isUntyped() && second.value().isPresent()
+                all.size() == 2
+                                && (second.isUntyped() || second.text().endsWith(" AS VARCHAR)"))
+                                && second.value().isPresent()
                         ? TextPatterns.matches("regexp_match", all) + "[1]"
                         : null;
             case "encode", "decode" -> {

@@ -22,7 +22,7 @@ final class Phrases {
     private final SqlText sql;
     private final List<Argument> arguments;
 
-    /// The tokens that are an element of a list after IN.
+    /// The tokens that are an element of a list after IN, or an argument that is compared with the others.
     private final BitSet listed = new BitSet();
 
     /// For each token, the last name before it.
@@ -40,8 +40,10 @@ final class Phrases {
             columnsBefore[at] = column;
             if (sql.get(at).isName() && !sql.get(at).is("in", "not", "between", "and"))
                 column = sql.get(at).value();
-            if (!sql.has(at, "in", "(")) continue;
-            for (int item = at + 2; !sql.get(item).is("select", "(", ")") && item < sql.size(); item++)
+            if (!sql.get(at).is("in", "nullif", "coalesce", "greatest", "least") || !sql.has(at + 1, "(")) continue;
+            for (int item = at + 2;
+                    !sql.get(item).is("select", ")") && item < sql.size();
+                    item = sql.has(item, "(") ? sql.after(item) : item + 1)
                 if (sql.get(item - 1).is("(", ",") && sql.get(item + 1).is(",", ")")) listed.set(item);
         }
     }
@@ -120,7 +122,8 @@ final class Phrases {
             set(pieces, i, SqlNames.literal(ArrayText.toEngine(value)));
         else if (FRACTION.matcher(value).matches()
                 && (listed.get(pieces.get(i).first())
-                        || is(pieces, i - 1, "=", "<", ">", "between", "and")
+                        || is(pieces, i - 1, "=", "<", ">", "between", "and", "when")
+                        || (is(pieces, i - 1, "from") && is(pieces, i - 2, "distinct"))
                         || is(pieces, i + 1, "=", "<", ">", "!")))
             set(pieces, i, compared(value, pieces.get(i).first()));
     }
