@@ -70,12 +70,19 @@ final class CommitGate {
 
     CommitPause.Shard describe(int partition, int leaderEpoch, Collection<Transaction> transactions, long nowMs) {
         long committingMs = -1;
+        Set<String> committing = new HashSet<>();
         for (Transaction transaction : transactions) {
-            if (isCommitting(transaction))
-                committingMs = Math.max(committingMs, Math.max(0, nowMs - transaction.updatedMs()));
+            if (!isCommitting(transaction)) continue;
+            committingMs = Math.max(committingMs, Math.max(0, nowMs - transaction.updatedMs()));
+            transaction.partitions().forEach(written -> committing.add(written.topic()));
         }
         return new CommitPause.Shard(
-                partition, leaderEpoch, commitCount, committingMs, List.copyOf(lastCommitMsByTopic.keySet()));
+                partition,
+                leaderEpoch,
+                commitCount,
+                committingMs,
+                List.copyOf(lastCommitMsByTopic.keySet()),
+                List.copyOf(committing));
     }
 
     private static boolean isCommitting(Transaction transaction) {

@@ -69,6 +69,7 @@ class CommitGateTest {
         node.move();
 
         assertThat(pause(1_000).isDrained()).isFalse();
+        assertThat(pause(1_000).committingTopics()).containsExactly("t");
         node.markers.release();
         assertThat(pause(1_000).isDrained()).isTrue();
         assertThat(pause(0).topics()).containsExactly("t");

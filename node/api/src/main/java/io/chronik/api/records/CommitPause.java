@@ -28,7 +28,14 @@ public interface CommitPause {
     /// @param commitCount changes with every commit that is decided
     /// @param committingMs the age of the oldest commit whose markers are not all written, or -1 if there is none
     /// @param topics those that transactions have committed to lately
-    record Shard(int partition, int leaderEpoch, long commitCount, long committingMs, List<String> topics) {
+    /// @param committingTopics those of the commits whose markers are not all written
+    record Shard(
+            int partition,
+            int leaderEpoch,
+            long commitCount,
+            long committingMs,
+            List<String> topics,
+            List<String> committingTopics) {
         public boolean isDrained() {
             return committingMs < 0;
         }

@@ -71,7 +71,7 @@ record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
         return start >= 0 && json.indexOf("\"incomplete\":true", start) >= 0
                 ? response.withHeader(
                         "Warning",
-                        "299 Chronik \"The result may be incomplete. The field chronik of the response says why.\"")
+                        "299 Chronik \"The result may be incomplete. The response says why, in its field named chronik.\"")
                 : response;
     }
 

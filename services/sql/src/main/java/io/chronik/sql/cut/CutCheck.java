@@ -32,13 +32,23 @@ record CutCheck(ClusterImage image, List<CommitPause.Shard> before, List<Cut.End
                 .filter(shard -> !Collections.disjoint(shard.topics(), names))
                 .toList();
         if (involved.isEmpty()) return Verdict.ATOMIC;
-        if (currentEnds().size()
-                < topics.stream().mapToInt(topic -> topic.partitions().size()).sum()) return Verdict.UNKNOWN;
+        if (!hasAllEnds(topics)) return Verdict.UNKNOWN;
         for (CommitPause.Shard shard : involved) {
             CommitPause.Shard earlier = first.getOrDefault(shard.partition(), shard);
-            if (!earlier.isDrained() || earlier.commitCount() != shard.commitCount()) return Verdict.OVERLAPPED;
+            if (!Collections.disjoint(earlier.committingTopics(), names)
+                    || earlier.commitCount() != shard.commitCount()) return Verdict.OVERLAPPED;
         }
         return Verdict.ATOMIC;
+    }
+
+    /// Whether the topics are known to have no transaction that is open, or that still lacks a marker.
+    boolean isSettled(List<TopicImage> topics) {
+        return hasAllEnds(topics) && ends.stream().allMatch(end -> end.stableOffset() == end.highWatermark());
+    }
+
+    private boolean hasAllEnds(List<TopicImage> topics) {
+        return currentEnds().size()
+                >= topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
     }
 
     /// Without those of leaders that have been replaced.

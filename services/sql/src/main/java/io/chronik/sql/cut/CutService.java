@@ -19,6 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// Takes the [Cut] of a query, as a backup takes its own. It first tries without pausing commits, so a query delays
@@ -70,12 +71,21 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
                     uncompacted,
                     switch (verdict) {
                         case ATOMIC -> Optional.empty();
-                        case OVERLAPPED -> Optional.of("a commit is taking long");
-                        case UNKNOWN ->
-                            Optional.of(
-                                    "a leader or a transaction coordinator did not respond, or runs an older release");
+                        case OVERLAPPED ->
+                            throw new CoordinatorNotAvailableException(
+                                    "a transaction is committed, but not yet in all of its"
+                                            + " partitions; `chronik health` shows those that lack in-sync replicas");
+                        case UNKNOWN -> Optional.of(doubt(check, topics));
                     });
         }
+    }
+
+    /// Throws a retriable error unless a transaction is unlikely to be involved, or waiting would not help.
+    private String doubt(CutCheck check, List<TopicImage> topics) {
+        String silence = "a leader or a transaction coordinator did not respond";
+        if (check.isSettled(topics)) return silence;
+        if (peers.hasOlderRelease()) return "a node runs an older release";
+        throw new CoordinatorNotAvailableException(silence);
     }
 
     private boolean isCompacted(ClusterImage image, TopicImage topic) {

@@ -17,7 +17,7 @@ class CutCheckTest {
             Images.withTopic(Images.nodes(1), "orders", 1, 1), Topic.TRANSACTION_STATE_TOPIC_NAME, 1, 1);
     private final TopicImage orders = image.topic("orders").orElseThrow();
     private final int epoch = orders.partitions().getFirst().leaderEpoch();
-    private final Shard idle = new Shard(0, epoch, 5, -1, List.of("orders"));
+    private final Shard idle = new Shard(0, epoch, 5, -1, List.of("orders"), List.of());
 
     private Verdict verdict(Shard before, int leaderEpochOfEnd, Shard after) {
         Cut.End end = new Cut.End(orders.id(), 0, leaderEpochOfEnd, 3, 4);
@@ -27,21 +27,28 @@ class CutCheckTest {
     @Test
     void onlyACommitToTheTopicsOverlaps() {
         assertThat(verdict(idle, epoch, idle)).isEqualTo(Verdict.ATOMIC);
-        assertThat(verdict(idle, epoch, new Shard(0, epoch, 6, -1, List.of("other"))))
+        assertThat(verdict(idle, epoch, new Shard(0, epoch, 6, -1, List.of("other"), List.of())))
                 .isEqualTo(Verdict.ATOMIC);
-        assertThat(verdict(idle, epoch, new Shard(0, epoch, 6, -1, List.of("orders"))))
+        assertThat(verdict(idle, epoch, new Shard(0, epoch, 6, -1, List.of("orders"), List.of())))
                 .isEqualTo(Verdict.OVERLAPPED);
     }
 
     @Test
     void aCommitThatWasStillWritingItsMarkersOverlaps() {
-        assertThat(verdict(new Shard(0, epoch, 5, 0, List.of("orders")), epoch, idle))
+        assertThat(verdict(new Shard(0, epoch, 5, 0, List.of("orders"), List.of("orders")), epoch, idle))
                 .isEqualTo(Verdict.OVERLAPPED);
     }
 
     @Test
+    void aStalledCommitToOtherTopicsDoesNot() {
+        Shard stalled = new Shard(0, epoch, 5, 60_000, List.of("orders", "other"), List.of("other"));
+
+        assertThat(verdict(stalled, epoch, stalled)).isEqualTo(Verdict.ATOMIC);
+    }
+
+    @Test
     void aReplacedCoordinatorOrLeaderProvesNothing() {
-        Shard replaced = new Shard(0, epoch - 1, 5, -1, List.of());
+        Shard replaced = new Shard(0, epoch - 1, 5, -1, List.of(), List.of());
 
         assertThat(verdict(replaced, epoch, idle)).isEqualTo(Verdict.UNKNOWN);
         assertThat(verdict(idle, epoch, replaced)).isEqualTo(Verdict.UNKNOWN);

@@ -99,6 +99,33 @@ class SnapshotTest {
     }
 
     @Test
+    void aCommitThatReachesOnlyOneTopicFailsTheQuery() {
+        // Given a partition that cannot take the commit marker
+        String whole = cluster.createTopic("whole", 1, NODES);
+        String stalled = cluster.createTopic("stalled", 1, NODES, Map.of("min.insync.replicas", "3"));
+        String counts = "SELECT (SELECT count(*) FROM \"%s\"), (SELECT count(*) FROM \"%s\")".formatted(whole, stalled);
+        int follower = cluster.leaderOf(stalled, 0) == 2 ? 3 : 2;
+        try (var producer = transactional("stalled")) {
+            producer.beginTransaction();
+            send(producer, whole, 0, 1);
+            send(producer, stalled, 0, 1);
+            cluster.node(follower).kill();
+            ClusterProcess.await("a smaller ISR")
+                    .until(() -> !cluster.inSync(stalled, 0).contains(follower));
+            producer.commitTransaction();
+        }
+
+        // When
+        Outcome during = Outcome.of(Map.of("bootstrap.servers", cluster.node(1).bootstrap()), counts);
+        cluster.node(follower).start();
+        cluster.awaitHealthy(NODES);
+
+        // Then
+        assertThat(during.error()).get().asString().contains("not yet in all of its partitions");
+        assertThat(query(counts)).containsExactly("1|1");
+    }
+
+    @Test
     void anOpenTransactionHoldsBackNoOtherRecords() {
         String topic = cluster.createTopic("open", 1, NODES);
         String sum = "SELECT sum(amount) FROM \"" + topic + "\" WHERE _timestamp > '2020-01-01'";

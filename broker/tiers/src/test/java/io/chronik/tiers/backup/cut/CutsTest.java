@@ -163,7 +163,7 @@ class CutsTest implements CutNodes {
     }
 
     private CutNodes.Response coordinator(long commitCount) {
-        var shard = new CommitPause.Shard(0, epochOf(STATE), commitCount, committingMs, List.of());
+        var shard = new CommitPause.Shard(0, epochOf(STATE), commitCount, committingMs, List.of(), List.of());
         return new CutNodes.Response(leaderless.contains(STATE) ? List.of() : List.of(shard), List.of());
     }
 

@@ -122,7 +122,7 @@ class TopicCopierTest {
         log.elect();
         catchUp();
         String first = store.objects().firstKey();
-        store.objects().put(first.replace("-v1-11-", "-v1-12-"), store.objects().get(first));
+        store.objects().put(first.replace("-v2-11-", "-v2-12-"), store.objects().get(first));
         store.objects().put(PREFIX + "notes.txt", new byte[0]);
         assertThat(offsetsInBucket()).containsSubsequence(0L, 0L);
         catchUp();

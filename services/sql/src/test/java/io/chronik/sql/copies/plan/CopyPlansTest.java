@@ -46,10 +46,10 @@ class CopyPlansTest {
 
     @Test
     void theNameOfAFileIsItsFormat() {
-        String name = "0000000000000000005-0000000000000000009-v1-11-3-0-ffffffffffffffff-4-900-800-fffffffe.parquet";
+        String name = "0000000000000000005-0000000000000000009-v2-11-3-0-ffffffffffffffff-4-900-800-fffffffe.parquet";
 
         assertThat(CopyFile.parse(name)).contains(file(-1));
-        assertThat(CopyFile.parse(name.replace("v1", "v2"))).isEmpty();
+        assertThat(CopyFile.parse(name.replace("v2", "v1"))).isEmpty();
         Random random = new Random(1);
         for (int i = 0; i < 2_000 * Integer.getInteger("test.scale", 1); i++) {
             int at = random.nextInt(name.length());
