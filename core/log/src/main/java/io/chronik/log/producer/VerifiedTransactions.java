@@ -49,10 +49,16 @@ final class VerifiedTransactions {
         }
         short epoch = BatchHeader.producerEpoch(buffer, at);
         if (known != null && known.isInTransaction(epoch)) return Optional.empty();
-        Verification verification = byProducer.get(BatchHeader.producerId(buffer, at));
-        return verification != null && verification.epoch == epoch
-                ? Optional.empty()
-                : rejected(buffer, at, "has no open transaction in this partition");
+        long producerId = BatchHeader.producerId(buffer, at);
+        Verification verification = byProducer.get(producerId);
+        if (verification == null || verification.epoch != epoch)
+            return rejected(buffer, at, "has no open transaction in this partition");
+        if (known == null || known.open() == null) return Optional.empty();
+        // The next marker would end both, and could commit what was aborted. Every client retries this error.
+        return Optional.of(new Rejected(
+                Errors.NOT_ENOUGH_REPLICAS,
+                "an earlier transaction of producer " + producerId + " is still open in this partition; if that lasts,"
+                        + " abort it with `chronik transactions abort --hanging`"));
     }
 
     private static Optional<Rejected> rejected(ByteBuffer buffer, int at, String why) {
