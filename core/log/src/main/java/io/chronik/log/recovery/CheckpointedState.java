@@ -90,6 +90,13 @@ final class CheckpointedState {
         return written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
     }
 
+    /// How far the log has once reached, by the files that remain if its segments and its checkpoint are lost.
+    long lastSeenEndOffset() {
+        return Math.max(
+                storedEpochs.map(StoredEpochs::endOffset).orElse(0L),
+                storedProducers.map(stored -> stored.snapshot().offset()).orElse(0L));
+    }
+
     /// True even if the file is corrupt.
     boolean hasCheckpointFile() {
         return names.contains(LogCheckpoint.FILE);

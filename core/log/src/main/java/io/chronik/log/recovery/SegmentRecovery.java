@@ -107,7 +107,8 @@ final class SegmentRecovery {
     /// returns.
     void run(List<Long> bases, long knownDurableOffset) throws IOException {
         JournalGap gap = known.journalGap();
-        long recoveryPoint = checkpoint.map(LogCheckpoint::recoveryPoint).orElse(0L);
+        long recoveryPoint =
+                checkpoint.map(LogCheckpoint::recoveryPoint).orElse(bases.isEmpty() ? known.lastSeenEndOffset() : 0);
         durableOffset = Math.max(Math.max(knownDurableOffset, recoveryPoint), gap.durableEndOffset(0));
         damage.forgetBelow(startOffset);
         expectedOffset = bases.isEmpty() ? firstKnown() : Math.min(bases.getFirst(), firstKnown());
