@@ -249,8 +249,12 @@ public final class Partition {
     /// Applies changed topic configs.
     public void configure(LogSettings settings, int newMinInSyncReplicas) {
         if (replica.isClosed()) return;
+        boolean wasTiered = replica.log.tiering().isEnabled();
         replica.log.configure(settings);
         replica.updateUploaded();
+        // A follower may have deleted uploaded records since its last fetch.
+        if (wasTiered && !replica.log.tiering().isEnabled() && replica.role() instanceof Leading leading)
+            leading.forgetFollowerStarts();
         minInSyncReplicas = newMinInSyncReplicas;
         if (replica.role() instanceof Leading leading) leading.setMinInSync(newMinInSyncReplicas);
         replica.publish();

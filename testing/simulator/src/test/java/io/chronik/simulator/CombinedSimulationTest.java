@@ -30,6 +30,21 @@ class CombinedSimulationTest {
     }
 
     @Test
+    void aFollowerGetsTheRecordsThatItHadDeletedLocallyBeforeTieringEnds() {
+        assertThat(CombinedSimulation.run(3_019_317).finishedCount()).isPositive();
+    }
+
+    @Test
+    void aLeaderThatMissedADeletionDoesNotJoinAnAbortedTransactionToTheNext() {
+        assertThat(CombinedSimulation.run(3_016_533).wasUndeleted()).isTrue();
+    }
+
+    @Test
+    void aReplicaThatLostItsSegmentAndItsCheckpointDoesNotLeadAsEmpty() {
+        assertThat(CombinedSimulation.run(3_018_913).finishedCount()).isPositive();
+    }
+
+    @Test
     void deletedRecordsStayDeletedIfTieringEndsWhileTheNextLeadersDiskIsFull() {
         assertThat(CombinedSimulation.run(3_002_581).finishedCount()).isPositive();
     }

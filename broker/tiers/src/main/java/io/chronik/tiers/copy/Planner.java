@@ -149,7 +149,9 @@ final class Planner {
         if (topic.isEnabled()) return log;
         if (!topic.deleteOnDisable()) return RemoteLogs.withMode(log, RemoteLog.Mode.RESTORED);
         if (log.startOffset() > local.startOffset()) return log;
-        return RemoteLogs.withMode(RemoteLogs.from(log, local.startOffset(), now.manifest()), RemoteLog.Mode.BACKUP);
+        // A follower's log can start later than the leader's, so what remains is served until all have it.
+        RemoteLog kept = RemoteLogs.from(log, local.startOffset(), now.manifest());
+        return RemoteLogs.withMode(kept, kept.isEmpty() ? RemoteLog.Mode.BACKUP : RemoteLog.Mode.RESTORED);
     }
 
     /// Total retention never passes the local start offset, or a hold.

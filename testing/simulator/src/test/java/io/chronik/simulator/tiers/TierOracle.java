@@ -219,9 +219,9 @@ final class TierOracle implements SimulatedBucket.Listener {
 
     private void checkStart(OfPartition partition, RemoteLog previous, RemoteLog log) {
         boolean wasServed = previous.mode().isServed();
-        if (wasServed && !log.mode().isServed()) {
+        if (previous.mode() == RemoteLog.Mode.TIERED && log.mode() != RemoteLog.Mode.TIERED) {
             check(partition.wasSwitchedOff, "S3: tiering is on, and %s replaces %s", log, previous);
-            partition.model.release(previous.endOffset());
+            partition.model.release(Math.min(previous.endOffset(), log.startOffset()));
         }
         checkReleased(partition, log.startOffset(), "S3: the start of", log);
         if (!log.mode().isServed()) return;
@@ -312,9 +312,18 @@ final class TierOracle implements SimulatedBucket.Listener {
                     || released >= endOffset
                     || partition.model.mayHangAt(Math.max(released, log.endOffset()));
             boolean isFinished = (enabled || backsUp) ? isCopied : log.isEmpty();
+            if (!enabled && awaitsDownload(partition, log)) continue;
             if (!isFinished || log.mode().isServed() != enabled) return Optional.of(log + " of " + endOffset);
         }
         return Optional.empty();
+    }
+
+    /// After tiering, the copy is served while a replica lacks some of its records. Simulated nodes download none.
+    private boolean awaitsDownload(OfPartition partition, RemoteLog log) {
+        return log.mode() == RemoteLog.Mode.RESTORED
+                && cluster.nodes().stream()
+                        .flatMap(node -> node.running().flatMap(process -> process.replica(partition.index)).stream())
+                        .anyMatch(replica -> replica.partition().view().log().startOffset() > log.startOffset());
     }
 
     private boolean hasOpenTransaction(OfPartition partition, RemoteLog log) {
