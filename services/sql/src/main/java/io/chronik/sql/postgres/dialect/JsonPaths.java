@@ -30,8 +30,7 @@ final class JsonPaths {
     }
 
     /// The engine takes a key such as `$a` or `*` for a path, so it becomes a JSON pointer. The engine's own paths,
-    /// such
-    /// as `$.a`, stay paths after `->`.
+    /// such as `$.a`, stay paths after `->`.
     private static String key(Term step, boolean isPath) {
         if (!step.isUntyped() || step.value().isEmpty()) return step.text();
         String key = step.value().get();
