@@ -117,8 +117,10 @@ final class QueryExecution {
     private Optional<SqlError> runOnce(UserStatement.Action action, QueryBinder binder, TopicTables opened)
             throws SQLException, IOException {
         BoundQuery bound = binder.bind(hasAllColumns);
+        boolean describes =
+                query.output() == SqlQuery.Output.COLUMNS || query.output() == SqlQuery.Output.DESCRIBED_ROWS;
         // A description must hold for any run of the statement, however early that stops.
-        mustRerun = query.output() == SqlQuery.Output.COLUMNS || query.output() == SqlQuery.Output.DESCRIBED_ROWS
+        mustRerun = describes
                 ? opened.survey(_ -> true, TopicTables.SURVEY_BYTES, false)
                 : !mayStopEarly && opened.recall();
         if (mustRerun) return Optional.empty();
@@ -181,7 +183,8 @@ final class QueryExecution {
         return sink.accept(part);
     }
 
-    /// Before the first rows fix the columns, looks at records that the scans have not read. True if the columns changed.
+    /// Before the first rows fix the columns, looks at records that the scans have not read.
+    /// Returns whether the columns have changed.
     private boolean surveyUnread(UserStatement.Action action, ResultReader.Part part, TopicTables opened) {
         if (action != UserStatement.Action.RUN || query.output() == SqlQuery.Output.COLUMNS) return false;
         // DuckDB skips a scan whose rows do not matter for the columns that it was given.
