@@ -64,15 +64,15 @@ class SnapshotTest {
                 .mapToObj(number -> CompletableFuture.runAsync(
                         () -> transfer(number, debits, credits, isDone, commits), Thread::startVirtualThread))
                 .toList();
-        String sum = "SELECT sum(amount), count(*) >= %d FROM (FROM \"%s\" UNION ALL FROM \"%s\")";
 
         // When, Then
         try {
             for (int round = 0; round < 30; round++) {
                 int before = commits.get();
                 SqlNode.eventually(() -> assertThat(commits).hasValueGreaterThan(before));
-                assertThat(query(sum.formatted(2 * commits.get(), debits, credits)))
-                        .containsExactly("0|true");
+                String sum = "SELECT sum(amount), count(*) >= %d FROM (FROM \"%s\" UNION ALL FROM \"%s\")"
+                        .formatted(2 * commits.get(), debits, credits);
+                assertThat(query(sum)).containsExactly("0|true");
             }
         } finally {
             isDone.set(true);

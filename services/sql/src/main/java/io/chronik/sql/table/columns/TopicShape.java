@@ -30,7 +30,7 @@ public final class TopicShape {
     /// A value is understood by its own schema, which may say that a string is bytes, or that an object is a map.
     private final Map<ValueSchema, ObservedValues> bySchema = new HashMap<>();
 
-    private final Map<ValueSchema, ObservedValues> byIdentity = new IdentityHashMap<>();
+    private final IdentityHashMap<ValueSchema, ObservedValues> byIdentity = new IdentityHashMap<>();
 
     /// @param isRequired whether a field becomes a column even if there are too many
     public TopicShape(Predicate<String> isRequired) {

@@ -12,7 +12,6 @@ import io.chronik.sql.table.json.MemberPositions;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the [typed form][io.chronik.schemas.TypedReader] of a record's value: the value itself, or its decoded form if
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordJson {
     private final TopicSchemas schemas;
     private final MemberPositions members;
-    private final Map<DataType, ValueSchema> envelopes = new IdentityHashMap<>();
+    private final IdentityHashMap<DataType, ValueSchema> envelopes = new IdentityHashMap<>();
     private byte[] array = {};
     private int start;
     private int end;
@@ -99,6 +98,7 @@ final class RecordJson {
     }
 
     /// The text of `_value` for a record that is JSON: as `chronik consume` shows it.
+    @SuppressWarnings("ReferenceEquality") // Whether the JSON is the stored bytes, and not a decoded copy.
     byte @Nullable [] shown(RecordCursor record) {
         try {
             if (payload != null) return payload.shown();
