@@ -88,7 +88,7 @@ public final class DamageRepair {
     }
 
     /// Ends the repair, and replaces its segment if it was finished and still applies. Returns whether it did.
-    public boolean complete(SegmentRepair done, long nowMs) {
+    public boolean complete(SegmentRepair done, long committedOffset, long nowMs) {
         running = false;
         if (!accept(done, nowMs) || log.isBroken()) return false;
         log.makeDurable();
@@ -98,6 +98,9 @@ public final class DamageRepair {
             throw log.broken("repair of " + log.id(), e);
         }
         forgetMissedProducers();
+        // An uncommitted batch has no response yet. If it is skipped, its retry must not pass for a duplicate.
+        log.producers.forget(batch ->
+                batch.baseOffset() >= committedOffset && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
         log.mirror().closeDeletedTransactions();
         log.publish();
         log.requestCheckpoint();
@@ -142,7 +145,7 @@ public final class DamageRepair {
         CompactionSwap swap = done.swap(log.compaction().cleanEndOffset());
         log.beforeSwap();
         // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
-        if (missed.isPresent() || !done.left().isEmpty())
+        if (missed.isPresent() || !done.left().isEmpty() || done.skips(0, Long.MAX_VALUE))
             context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
         // The commit journal goes on from the old file's size.
         boolean staysActive = done.source().equals(log.segments.last())

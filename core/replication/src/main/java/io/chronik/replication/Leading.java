@@ -101,8 +101,8 @@ final class Leading implements ReplicaRole {
                         "unclean election: this replica became leader from outside the ISR, and committed records from this offset on are lost");
     }
 
-    /// Fails all waiting appends, because this role is ending.
-    void end() {
+    /// Their producers retry.
+    void failWaitingAppends() {
         AppendOutcome notLeader = new AppendOutcome.NotLeader();
         leaderAcks.failAll(notLeader);
         allAcks.failAll(notLeader);
@@ -377,9 +377,9 @@ final class Leading implements ReplicaRole {
         progress.forgetStarts();
     }
 
-    boolean isOnAllFollowersFrom(long offset) {
+    boolean allFollowersStartAt(long offset) {
         return replica.assignment().replicas().stream()
-                .allMatch(node -> node == replica.self || progress.hasFrom(node, offset));
+                .allMatch(node -> node == replica.self || progress.startsAt(node, offset));
     }
 
     long lowWatermark() {

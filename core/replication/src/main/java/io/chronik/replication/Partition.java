@@ -195,7 +195,7 @@ public final class Partition {
 
     private void leaveRole() {
         switch (replica.role()) {
-            case Leading leading -> leading.end();
+            case Leading leading -> leading.failWaitingAppends();
             case Following following -> following.end();
             case ReplicaRole.Idle idle -> {}
             case ReplicaRole.Closed closed -> {}
@@ -249,12 +249,8 @@ public final class Partition {
     /// Applies changed topic configs.
     public void configure(LogSettings settings, int newMinInSyncReplicas) {
         if (replica.isClosed()) return;
-        boolean wasTiered = replica.log.tiering().isEnabled();
         replica.log.configure(settings);
         replica.updateUploaded();
-        // A follower may have deleted uploaded records since its last fetch.
-        if (wasTiered && !replica.log.tiering().isEnabled() && replica.role() instanceof Leading leading)
-            leading.forgetFollowerStarts();
         minInSyncReplicas = newMinInSyncReplicas;
         if (replica.role() instanceof Leading leading) leading.setMinInSync(newMinInSyncReplicas);
         replica.publish();
@@ -468,9 +464,9 @@ public final class Partition {
         return true;
     }
 
-    /// Whether this replica leads, and all others are in sync and have the records from `offset` on on their disks.
-    public boolean isOnAllReplicasFrom(long offset) {
-        return replica.role() instanceof Leading leading && leading.isOnAllFollowersFrom(offset);
+    /// Whether this replica leads, and all others are in sync and have stored `offset` as their log start offset.
+    public boolean allReplicasStartAt(long offset) {
+        return replica.role() instanceof Leading leading && leading.allFollowersStartAt(offset);
     }
 
     // ---- Following ----
@@ -627,7 +623,11 @@ public final class Partition {
 
     /// Returns whether the segment was replaced.
     public boolean completeRepair(SegmentRepair repair) {
-        if (replica.isClosed() || !replica.log.repair().complete(repair, replica.wallClock.nowMs())) return false;
+        long committedOffset = replica.highWatermark();
+        if (replica.isClosed() || !replica.log.repair().complete(repair, committedOffset, replica.wallClock.nowMs()))
+            return false;
+        if (repair.skips(committedOffset, Long.MAX_VALUE) && replica.role() instanceof Leading leading)
+            leading.failWaitingAppends();
         replica.publish();
         replica.notifyListeners();
         return true;

@@ -138,10 +138,10 @@ final class ReplicaProgress {
         followers.values().forEach(follower -> follower.isStartKnown = false);
     }
 
-    /// Whether `replica` is in sync, and has said since [#forgetStarts] that its log starts at or below `offset`.
-    boolean hasFrom(int replica, long offset) {
+    /// Whether `replica` is in sync, and has said since [#forgetStarts] that its log starts at `offset`.
+    boolean startsAt(int replica, long offset) {
         Follower follower = followers.get(replica);
-        return follower != null && isr.contains(replica) && follower.isStartKnown && follower.startOffset <= offset;
+        return follower != null && isr.contains(replica) && follower.isStartKnown && follower.startOffset == offset;
     }
 
     /// The lowest log start offset in the ISR. `ownStartOffset` is the leader's.

@@ -35,6 +35,16 @@ class CombinedSimulationTest {
     }
 
     @Test
+    void deletedRecordsStayDeletedIfTheNextLeaderWasAwayWhileTheTopicWasTiered() {
+        assertThat(CombinedSimulation.run(3_011_271).finishedCount()).isPositive();
+    }
+
+    @Test
+    void theRetryOfABatchThatAnOperatorHasSkippedIsNotAcknowledgedAsADuplicate() {
+        assertThat(CombinedSimulation.run(3_004_613).wasUndeleted()).isTrue();
+    }
+
+    @Test
     void aLeaderThatMissedADeletionDoesNotJoinAnAbortedTransactionToTheNext() {
         assertThat(CombinedSimulation.run(3_016_533).wasUndeleted()).isTrue();
     }

@@ -1,5 +1,7 @@
 package io.chronik.simulator;
 
+import io.chronik.server.repair.RepairStatus;
+import io.chronik.server.repair.Repairs;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;
@@ -60,15 +62,28 @@ public final class QueueSimulation {
 
     static void drain(Cluster cluster, SimulatedQueue queue) {
         QueueOracle oracle = queue.oracle();
+        BooleanSupplier drained =
+                () -> producersRest(cluster) && oracle.anyUnfinished().isEmpty();
         Oracle.check(
-                runUntil(
-                        cluster,
-                        oracle,
-                        () -> producersRest(cluster) && oracle.anyUnfinished().isEmpty()),
+                runUntil(cluster, oracle, drained) || (skipLostRecords(cluster) && runUntil(cluster, oracle, drained)),
                 "Q11: the queue stalls at %s",
                 oracle.anyUnfinished());
         queue.stop();
         Oracle.check(runUntil(cluster, oracle, oracle::isStateTopicPruned), "Q10: the state topic is not pruned");
+    }
+
+    /// Does what health advises for damaged records that were never replicated. The oracles still require every
+    /// committed record. Returns false if no node reports any.
+    private static boolean skipLostRecords(Cluster cluster) {
+        boolean isReported = false;
+        for (SimulatedNode node : cluster.nodes()) {
+            Repairs repairs = node.running().orElseThrow().repairs();
+            for (RepairStatus.Range range : repairs.status().ranges()) {
+                var _ = repairs.skip(range.partition(), range.fromOffset(), range.toOffset(), false);
+                isReported = true;
+            }
+        }
+        return isReported;
     }
 
     private static boolean producersRest(Cluster cluster) {

@@ -61,11 +61,30 @@ public record CopyCommit(List<Change> changes) {
             Outcome outcome = isRepeated ? Outcome.COMMITTED : check(change, current, image);
             if (outcome == Outcome.COMMITTED && !isRepeated) {
                 commands.add(new TierCommand.SetRemoteLog(change.topicId, change.partition, change.log));
+                if (current.mode() == RemoteLog.Mode.TIERED && change.log.mode() == RemoteLog.Mode.RESTORED)
+                    commands.add(nextLeaderEpoch(change, image));
                 tiers = tiers.with(change.topicId, change.partition, change.log);
             }
             results.add(new Result(outcome, (outcome == Outcome.COMMITTED ? change.log : current).version()));
         }
         return new Decision<>(commands, new Results(results));
+    }
+
+    /// A follower that fetches in the new epoch knows that tiering has ended, and deletes no more uploaded records. So
+    /// the leader can rely on the log start offset that it reports.
+    private static Command nextLeaderEpoch(Change change, ClusterImage image) {
+        PartitionImage state =
+                image.topic(change.topicId).orElseThrow().partitions().get(change.partition);
+        var election = new Command.Election(
+                change.partition,
+                state.leader(),
+                state.isr(),
+                state.leaderEpoch() + 1,
+                state.partitionEpoch() + 1,
+                false,
+                state.elr());
+        return new Command.SetPartitionLeader(
+                List.of(new Command.SetPartitionLeader.TopicElections(change.topicId, List.of(election))));
     }
 
     private static Outcome check(Change change, RemoteLog current, ClusterImage image) {

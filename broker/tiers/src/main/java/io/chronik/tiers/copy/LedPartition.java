@@ -200,7 +200,7 @@ final class LedPartition {
 
     private void checkReplicas(RemoteLog log) {
         partition.lane().execute(() -> {
-            boolean hasAll = partition.isOnAllReplicasFrom(log.startOffset());
+            boolean hasAll = partition.allReplicasStartAt(log.startOffset());
             ports.lane().execute(() -> {
                 if (hasAll != isReplicated) plans.invalidate();
                 isReplicated = hasAll;

@@ -14,8 +14,7 @@ import java.util.List;
 ///
 /// ```
 ///   BACKUP ───remote.storage.enable=true──▶ TIERED ◀──remote.storage.enable=true── RESTORED
-///   TIERED ───switched off, with remote.log.delete.on.disable──▶ BACKUP
-///   TIERED ───switched off, without it──▶ RESTORED ──nothing is only in the store──▶ BACKUP
+///   TIERED ───switched off──▶ RESTORED ──every replica starts where the copy does──▶ BACKUP
 /// ```
 ///
 /// LOADING belongs to the restore.
@@ -136,22 +135,19 @@ final class Planner {
         return isPending() ? whenDue(Step.Extent.APPEND) : new Step.Wait(NEVER);
     }
 
-    /// The log in the mode that the topic's configs ask for. A copy stops being served only when the local log starts
-    /// at the same offset, so that no record disappears and none returns.
+    /// The log in the mode that the topic's configs ask for. A copy stops being served only when every replica's log
+    /// starts at the same offset, so that no record disappears and none returns.
     private RemoteLog switched() {
         if (log.mode() == RemoteLog.Mode.RESTORED) {
             if (isToBeTiered()) return RemoteLogs.withMode(log, RemoteLog.Mode.TIERED);
-            boolean isReplicated = log.isEmpty() || now.has(Situation.Flag.REPLICATED);
-            return isReplicated && log.startOffset() == local.startOffset()
+            return now.has(Situation.Flag.REPLICATED) && log.startOffset() == local.startOffset()
                     ? RemoteLogs.withMode(log, RemoteLog.Mode.BACKUP)
                     : log;
         }
         if (topic.isEnabled()) return log;
         if (!topic.deleteOnDisable()) return RemoteLogs.withMode(log, RemoteLog.Mode.RESTORED);
         if (log.startOffset() > local.startOffset()) return log;
-        // A follower's log can start later than the leader's, so what remains is served until all have it.
-        RemoteLog kept = RemoteLogs.from(log, local.startOffset(), now.manifest());
-        return RemoteLogs.withMode(kept, kept.isEmpty() ? RemoteLog.Mode.BACKUP : RemoteLog.Mode.RESTORED);
+        return RemoteLogs.withMode(RemoteLogs.from(log, local.startOffset(), now.manifest()), RemoteLog.Mode.RESTORED);
     }
 
     /// Total retention never passes the local start offset, or a hold.

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -77,6 +78,19 @@ class CopyCommitTest {
 
         assertThat(decision.reply().results().getFirst().outcome()).as(name).isEqualTo(expected);
         assertThat(decision.commands()).hasSize(expected == Outcome.COMMITTED ? 1 : 0);
+    }
+
+    /// Until a follower knows of it, it may delete records that the leader believes it has.
+    @Test
+    void theEndOfTieringFencesTheFollowersEarlierFetches() {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+        ClusterImage after = image.apply(new Command.SetConfig(topic, new TreeMap<>(), List.of(TieringConfig.ENABLE)));
+
+        var decision = new CopyCommit(List.of(byLeader(log(4, Mode.RESTORED, 10, 20, 1)))).decide(after);
+        for (Command command : decision.commands()) after = after.apply(command);
+
+        assertThat(after.topic(TOPIC).orElseThrow().partitions())
+                .containsExactly(new PartitionImage(List.of(1, 2), List.of(1, 2), 1, 5, 5));
     }
 
     @Test

@@ -32,6 +32,7 @@ import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.FetchPoint;
+import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
@@ -248,6 +249,23 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         syncer.runRound();
     }
 
+    /// Node 2 is in sync, and reports this log start offset.
+    final void followFrom(long startOffset) {
+        Assignment before = partition().view().assignment();
+        partition()
+                .assign(new Assignment(
+                        List.of(SELF, 2),
+                        List.of(SELF, 2),
+                        SELF,
+                        before.leaderEpoch(),
+                        before.partitionEpoch() + 1,
+                        -1));
+        var _ = partition()
+                .onFollowerFetch(
+                        new FollowerPosition(2, 1, before.leaderEpoch(), local().endOffset(), -1, startOffset));
+        time.advance(TASK_MS);
+    }
+
     final void setRemote(RemoteLog next) {
         apply(new TierCommand.SetRemoteLog(topicId, 0, RemoteLogs.succeeding(remote(), next)));
     }
@@ -332,7 +350,10 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         if (losesRequest.getAsBoolean()) return CompletableFuture.failedFuture(Errors.REQUEST_TIMED_OUT.exception());
         var extension = CopyCommit.DECISION.extension();
         var decision = extension.requestIn(extension.request(commit)).decide(image);
-        decision.commands().forEach(command -> apply((TierCommand.SetRemoteLog) command));
+        for (Command command : decision.commands()) {
+            if (command instanceof TierCommand.SetRemoteLog set) apply(set);
+            else elect(SELF); // The end of tiering begins a leader epoch.
+        }
         decision.reply().results().forEach(result -> outcomes.add(result.outcome()));
         return losesResponse.getAsBoolean()
                 ? CompletableFuture.failedFuture(Errors.REQUEST_TIMED_OUT.exception())

@@ -264,7 +264,11 @@ class StartOffsetTest extends CopyingNode {
         deleteOnDisable = true;
         configure(log.withTiering(TieringSettings.OFF));
         tick();
+        followFrom(0);
+        Mode whileAFollowerHasDeletedRecords = remote().mode();
+        followFrom(3 * PER_SEGMENT);
 
+        assertThat(whileAFollowerHasDeletedRecords).isEqualTo(Mode.RESTORED);
         assertThat(remote().mode()).isEqualTo(Mode.BACKUP);
         assertThat(remote().isEmpty()).isTrue();
         assertThat(partition().view().startOffset()).isEqualTo(3 * PER_SEGMENT);
@@ -281,6 +285,7 @@ class StartOffsetTest extends CopyingNode {
         // When
         retain(2 * UPLOAD_MS + 50_000, -1);
         tick();
+        followFrom(3 * PER_SEGMENT);
 
         // Then
         assertThat(switchedOff.mode()).isEqualTo(Mode.RESTORED);
@@ -300,7 +305,7 @@ class StartOffsetTest extends CopyingNode {
         tick();
 
         assertThat(remote().mode()).isEqualTo(Mode.TIERED);
-        assertThat(copied(remote())).isEqualTo(written(0, 4 * PER_SEGMENT));
+        assertThat(copied(remote())).isEqualTo(written(0, local().endOffset()));
     }
 
     static LongStream seeds() {

@@ -13,8 +13,6 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreMeter;
-import io.chronik.replication.Assignment;
-import io.chronik.replication.FollowerPosition;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.util.List;
@@ -194,14 +192,10 @@ class UpkeepTest extends CopyingNode {
     void aRestoredCopyIsServedUntilEveryReplicaHasItsRecords() {
         backUp(10);
         setRemote(RemoteLogs.withMode(remote(), RemoteLog.Mode.RESTORED));
-        partition().assign(new Assignment(List.of(SELF, 2), List.of(SELF, 2), SELF, 1, 2, -1));
-        time.advance(TASK_MS);
-        var _ = partition().onFollowerFetch(new FollowerPosition(2, 1, 1, 10, 1, 5));
-        time.advance(TASK_MS);
+        followFrom(5);
         assertThat(remote().mode()).isEqualTo(RemoteLog.Mode.RESTORED);
 
-        var _ = partition().onFollowerFetch(new FollowerPosition(2, 1, 1, 10, 1, 0));
-        time.advance(2 * TICK_MS);
+        followFrom(0);
 
         assertThat(remote().mode()).isEqualTo(RemoteLog.Mode.BACKUP);
     }

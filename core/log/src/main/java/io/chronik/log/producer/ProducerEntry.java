@@ -4,6 +4,7 @@ import io.chronik.log.batch.EndMarker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +73,13 @@ public record ProducerEntry(
         return Optional.of(new ProducerEntry(producerId, epoch, updatedMs, older, known));
     }
 
-    ProducerEntry withoutSequences() {
-        return new ProducerEntry(producerId, epoch, updatedMs, List.of(), transactions);
+    ProducerEntry without(Predicate<Batch> lost) {
+        return new ProducerEntry(
+                producerId,
+                epoch,
+                updatedMs,
+                batches.stream().filter(lost.negate()).toList(),
+                transactions);
     }
 
     boolean isInTransaction(short ofEpoch) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -293,7 +294,7 @@ public final class ProducerStates {
         for (ProducerEntry entry : known.entries()) {
             boolean over = entry.open() != null && log.hasLost(entry.open().firstOffset(), known.offset());
             ProducerEntry restored = over ? entry.closed() : entry;
-            put(gap ? restored.withoutSequences() : restored);
+            put(gap ? restored.without(_ -> true) : restored);
         }
     }
 
@@ -459,8 +460,13 @@ public final class ProducerStates {
         for (ProducerEntry entry : all()) {
             if (entry.batches().isEmpty() || entry.batches().getLast().lastOffset() >= endOffset) continue;
             if (entry.open() != null) unstable.forget(entry.open());
-            keep(entry.closed().withoutSequences());
+            keep(entry.closed().without(_ -> true));
         }
+    }
+
+    /// The retry of a batch that is `lost` is no duplicate.
+    public void forget(Predicate<Batch> lost) {
+        for (ProducerEntry entry : all()) keep(entry.without(lost));
     }
 
     /// Whether any producer has used a transaction. Any thread.

@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -45,7 +47,8 @@ public final class SegmentRepair implements AutoCloseable {
     /// The offsets below this one have been copied, patched or left damaged.
     private long doneOffset;
 
-    private boolean skips;
+    /// By first offset, the ends of the ranges that are given up.
+    private final Map<Long, Long> skipped = new HashMap<>();
 
     public SegmentRepair(LogState log, int index, LogSettings settings) {
         this.log = log;
@@ -87,8 +90,14 @@ public final class SegmentRepair implements AutoCloseable {
 
     /// Gives up the records of damaged offsets; see [SkippedRange].
     public void skip(long fromOffset, long toOffset) throws IOException {
-        skips = true;
+        skipped.put(fromOffset, toOffset);
         add(new SkippedRange(log, fromOffset, toOffset).patch());
+    }
+
+    /// Whether a record in [fromOffset, toOffset) is given up.
+    public boolean skips(long fromOffset, long toOffset) {
+        return skipped.entrySet().stream()
+                .anyMatch(range -> range.getKey() < toOffset && range.getValue() > fromOffset);
     }
 
     /// Patches must ascend, and lie within [#ranges()].
@@ -206,7 +215,7 @@ public final class SegmentRepair implements AutoCloseable {
     public boolean mayMixCompactions(long nowMs) {
         Segment copy = Objects.requireNonNull(output).segment();
         return settings.compaction().enabled()
-                && !skips
+                && skipped.isEmpty()
                 && copy.sizeBytes() != source.sizeBytes()
                 && nowMs - Math.min(copy.bornMs(), source.bornMs())
                         >= settings.compaction().deleteRetentionMs()

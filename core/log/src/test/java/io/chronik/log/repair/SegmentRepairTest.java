@@ -146,7 +146,7 @@ class SegmentRepairTest {
 
         void complete(SegmentRepair repair, long nowMs) throws IOException {
             repair.finish();
-            log.repair().complete(repair, nowMs);
+            log.repair().complete(repair, log.view().endOffset(), nowMs);
         }
 
         List<String> values() throws IOException {
@@ -858,6 +858,32 @@ class SegmentRepairTest {
         assertThat(own.log.lastStableOffset(3).offset()).isEqualTo(3);
         assertThat(own.log.view().aborted(0, 3)).hasSize(aborts || unseen ? 1 : 0);
         assertThat(own.values()).endsWith("2=later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRetryOfASkippedUncommittedBatchIsWrittenAgain(boolean restarts) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        own.append(Batches.idempotent(7, 0, 0, "committed"));
+        own.append(Batches.idempotent(7, 0, 1, "waiting"));
+        own.append(Batches.of(1, "later"));
+        TestLogs.sync(own.log);
+        own.checkpoint();
+        own.flipAt(1);
+        own.scrub();
+
+        // When
+        try (SegmentRepair repair = own.prepare()) {
+            repair.skip(1, 2);
+            repair.finish();
+            own.log.repair().complete(repair, 1, NOW_MS);
+        }
+        if (restarts) own.restart();
+        own.append(Batches.idempotent(7, 0, 1, "waiting"));
+
+        // Then
+        assertThat(own.values()).containsExactly("0=committed", "2=later", "3=waiting");
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Replica;
-import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
@@ -144,8 +143,9 @@ final class PartitionModel {
         // A replica counts its uncommitted records towards the size of its log.
         long sizeBytes = twin.sizeBytes() + MAX_RECORD_BYTES * Math.max(0, maxLogEndOffset - twin.endOffset());
         for (Twin.Entry entry : twin.from(releasedEndOffset)) {
-            boolean tooOld =
-                    rules.retentionMs() >= 0 && Collections.max(entry.timestampsMs()) <= nowMs - rules.retentionMs();
+            boolean tooOld = rules.retentionMs() >= 0
+                    && entry.timestampsMs().stream()
+                            .allMatch(timestampMs -> timestampMs <= nowMs - rules.retentionMs());
             boolean tooMuch = rules.retentionBytes() >= 0 && sizeBytes - entry.endPosition() >= rules.retentionBytes();
             if (!tooOld && !tooMuch) break;
             releasedEndOffset = entry.endOffset();

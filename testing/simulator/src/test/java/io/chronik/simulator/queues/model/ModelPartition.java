@@ -15,7 +15,7 @@ final class ModelPartition {
     private final int index;
     private final RuleHistory rules;
 
-    /// By offset; null for a transaction marker.
+    /// By offset; null for a transaction marker or a skipped offset.
     private final List<@Nullable ModelRecord> byOffset = new ArrayList<>();
 
     private final List<ModelRecord> records = new ArrayList<>();
@@ -32,6 +32,7 @@ final class ModelPartition {
             if (batch.isControlBatch()) onMarker(batch.producerId(), ControlRecordType.parse(record.key()));
             else onRecord(batch, record, deadFetchCount);
         }
+        while (byOffset.size() < batch.nextOffset()) byOffset.add(null);
     }
 
     private void onRecord(RecordBatch batch, Record stored, int deadFetchCount) {
