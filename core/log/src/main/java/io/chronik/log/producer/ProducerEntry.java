@@ -73,12 +73,13 @@ public record ProducerEntry(
         return Optional.of(new ProducerEntry(producerId, epoch, updatedMs, older, known));
     }
 
+    /// This entry without its last batches, as far as they are `lost`.
     ProducerEntry without(Predicate<Batch> lost) {
         return new ProducerEntry(
                 producerId,
                 epoch,
                 updatedMs,
-                batches.stream().filter(lost.negate()).toList(),
+                batches.reversed().stream().dropWhile(lost).toList().reversed(),
                 transactions);
     }
 

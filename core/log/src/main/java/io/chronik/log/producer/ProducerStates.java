@@ -464,7 +464,8 @@ public final class ProducerStates {
         }
     }
 
-    /// The retry of a batch that is `lost` is no duplicate.
+    /// Lets producers write their last batches again if those are `lost`. An earlier one stays a duplicate, because
+    /// a producer whose retry fails sends its later batches a second time.
     public void forget(Predicate<Batch> lost) {
         for (ProducerEntry entry : all()) keep(entry.without(lost));
     }

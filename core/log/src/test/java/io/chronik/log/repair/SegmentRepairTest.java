@@ -887,6 +887,24 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aSkippedBatchIsNotWrittenAgainBehindItsSuccessor() throws IOException {
+        Replica own = new Replica(PLAIN);
+        for (int sequence = 0; sequence < 3; sequence++) own.append(Batches.idempotent(7, 0, sequence, "v"));
+        TestLogs.sync(own.log);
+        own.flipAt(1);
+        own.scrub();
+
+        try (SegmentRepair repair = own.prepare()) {
+            repair.skip(1, 2);
+            repair.finish();
+            own.log.repair().complete(repair, 1, NOW_MS);
+        }
+
+        assertThat(own.log.appendAsLeader(Batches.idempotent(7, 0, 1, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    @Test
     void aSkippedAbortIsNotCommittedWithTheNextTransactionOfItsEpoch() throws IOException {
         for (boolean aborts : List.of(true, false)) {
             // Given
