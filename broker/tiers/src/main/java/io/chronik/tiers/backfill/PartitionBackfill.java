@@ -1,6 +1,9 @@
 package io.chronik.tiers.backfill;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
@@ -11,10 +14,13 @@ import io.chronik.tiers.restore.load.CopyReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Downloads what one replica lacks of its restored copy, a segment at a time and the newest first. Blocks.
 record PartitionBackfill(Partition partition, CopyReader reader, BooleanSupplier isWanted) {
@@ -33,6 +39,7 @@ record PartitionBackfill(Partition partition, CopyReader reader, BooleanSupplier
     /// Returns when the replica has everything, or cannot go on at the moment.
     void run(Room room) throws IOException {
         List<RemoteSegment> segments = List.of();
+        LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
         // If retention deletes a segment again, the copy is about to lose it too.
         for (long reached = Long.MAX_VALUE; isWanted.getAsBoolean() && isDue(partition.view()); ) {
             try (LogPrefix prefix = onLane(partition::preparePrefix).orElse(null)) {
@@ -41,14 +48,18 @@ record PartitionBackfill(Partition partition, CopyReader reader, BooleanSupplier
                         || prefix.settings().tiering().enabled()) return;
                 reached = prefix.endOffset();
                 RemoteLog log = RemoteParts.logOf(partition.view());
-                if (segments.isEmpty()) segments = reader.segments(log, log.startOffset());
+                if (segments.isEmpty()) {
+                    segments = reader.segments(log, log.startOffset());
+                    if (segments.isEmpty()) return;
+                    epochs = reader.manifest(log).epochs();
+                }
                 segments = segments.stream()
                         .filter(segment ->
                                 segment.baseOffset() < prefix.endOffset() && segment.endOffset() > log.startOffset())
                         .toList();
                 room.require(
                         segments.stream().mapToLong(RemoteSegment::dataBytes).sum());
-                fill(prefix, newest(segments, prefix.settings()));
+                fill(prefix, newest(segments, prefix.settings()), epochs);
                 if (!onLane(() -> partition.prepend(prefix))) return;
             }
         }
@@ -70,11 +81,20 @@ record PartitionBackfill(Partition partition, CopyReader reader, BooleanSupplier
         return segments.subList(first, segments.size());
     }
 
-    private void fill(LogPrefix prefix, List<RemoteSegment> segments) throws IOException {
+    private void fill(LogPrefix prefix, List<RemoteSegment> segments, LeaderEpochHistory epochs) throws IOException {
+        // Where each segment begins, and where the blocks so far have ended.
+        NavigableSet<Long> bounds =
+                segments.stream().map(RemoteSegment::baseOffset).collect(Collectors.toCollection(TreeSet::new));
         reader.read(segments, 0, (batches, endOffset) -> {
             if (!isWanted.getAsBoolean()) throw new CancellationException();
             try {
-                prefix.add(batches, segments.getLast().newestMs());
+                prefix.add(
+                        batches,
+                        requireNonNull(bounds.lower(endOffset)),
+                        endOffset,
+                        epochs,
+                        segments.getLast().newestMs());
+                bounds.add(endOffset);
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }

@@ -1,6 +1,7 @@
 package io.chronik.log.repair;
 
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.SegmentOutput;
 import io.chronik.log.config.LogSettings;
@@ -55,20 +56,46 @@ public final class LogPrefix implements AutoCloseable {
         return settings;
     }
 
-    /// Adds whole, verified batches, and ignores those that the log has. They must leave no gap, in which the marker
-    /// of a transaction could be lost.
+    /// Adds the whole, verified batches of [fromOffset, toOffset), and ignores those that the log has. Where
+    /// compaction has removed some, an empty batch takes their place. The ranges must leave no gap, in which the
+    /// marker of a transaction could be lost.
     ///
+    /// @param known the leader epochs of the source
     /// @param appendedMs the time of batches without a timestamp
-    public void add(ByteBuffer batches, long appendedMs) throws IOException {
+    public void add(ByteBuffer batches, long fromOffset, long toOffset, LeaderEpochHistory known, long appendedMs)
+            throws IOException {
+        if (baseOffset < 0) {
+            baseOffset = fromOffset;
+            nextOffset = fromOffset;
+        } else if (fromOffset != nextOffset) throw gap();
         for (ByteBuffer batch : Patch.of(0, endOffset, batches).split()) {
             long offset = BatchHeader.baseOffset(batch, 0);
+            if (nextOffset == baseOffset && offset < baseOffset) baseOffset = offset; // The range begins inside it.
+            fill(offset, known, appendedMs);
             if (offset >= endOffset) return;
-            if (baseOffset < 0) baseOffset = offset;
-            else if (offset != nextOffset) throw gap();
-            nextOffset = BatchHeader.lastOffset(batch, 0) + 1;
-            epochs = epochs.begin(BatchHeader.leaderEpoch(batch, 0), offset);
-            if (offset < storedOffset) write(batch, appendedMs);
+            add(batch, appendedMs);
         }
+        fill(toOffset, known, appendedMs);
+    }
+
+    private void fill(long toOffset, LeaderEpochHistory known, long appendedMs) throws IOException {
+        while (nextOffset < Math.min(toOffset, endOffset)) {
+            long limitOffset =
+                    Math.min(known.nextStartAbove(nextOffset), nextOffset < storedOffset ? storedOffset : endOffset);
+            add(
+                    GapBatch.of(
+                            nextOffset,
+                            Math.min(toOffset, limitOffset),
+                            known.epochAt(nextOffset).orElse(0)),
+                    appendedMs);
+        }
+    }
+
+    private void add(ByteBuffer batch, long appendedMs) throws IOException {
+        long offset = BatchHeader.baseOffset(batch, 0);
+        nextOffset = BatchHeader.lastOffset(batch, 0) + 1;
+        epochs = epochs.begin(BatchHeader.leaderEpoch(batch, 0), offset);
+        if (offset < storedOffset) write(batch, appendedMs);
     }
 
     private void write(ByteBuffer batch, long appendedMs) throws IOException {

@@ -65,14 +65,42 @@ class LogPrefixTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"8, 8", "7, 8"})
+    void offsetsThatCompactionHasEmptiedAreNoGap(long storedOffset, long startOffset) throws IOException {
+        // Given
+        SimulatedDisk disk = new SimulatedDisk();
+        PartitionLog log = restored(disk, storedOffset);
+        log.advanceStartOffset(startOffset);
+
+        // When
+        try (LogPrefix prefix = log.tiering().preparePrefix()) {
+            prefix.add(batches(1, 2), 0, 3, source.view().epochs(), 0);
+            prefix.add(batches(4, 5), 3, 8, source.view().epochs(), 0);
+            prefix.finish();
+            assertThat(log.tiering().prepend(prefix, 0)).isTrue();
+        }
+        disk.powerCut(new Random(1));
+        PartitionLog reopened = open(disk);
+
+        // Then
+        assertThat(reopened.view().startOffset()).isZero();
+        assertThat(reopened.view().damage()).isEmpty();
+        assertThat(TestLogs.readAll(reopened.view(), 0))
+                .startsWith("1=v1", "4=v4")
+                .endsWith("8=v8", "9=v9");
+    }
+
     @Test
     void aPrefixThatDoesNotEndAtTheStartIsRejected() throws IOException {
         PartitionLog log = restored(new SimulatedDisk(), 5);
         try (LogPrefix prefix = log.tiering().preparePrefix()) {
-            prefix.add(batches(0, 3), 0);
+            prefix.add(batches(0, 3), 0, 3, source.view().epochs(), 0);
             assertThatThrownBy(prefix::finish).hasMessageContaining("gap");
-            assertThatThrownBy(() -> prefix.add(batches(4, 5), 0)).hasMessageContaining("gap");
-            prefix.add(batches(3, 5), 0);
+            assertThatThrownBy(
+                            () -> prefix.add(batches(4, 5), 4, 5, source.view().epochs(), 0))
+                    .hasMessageContaining("gap");
+            prefix.add(batches(3, 5), 3, 5, source.view().epochs(), 0);
             prefix.finish();
 
             log.advanceStartOffset(6);
@@ -108,7 +136,7 @@ class LogPrefixTest {
 
     private void prepend(PartitionLog log) throws IOException {
         try (LogPrefix prefix = log.tiering().preparePrefix()) {
-            prefix.add(batches(0, 10), 0);
+            prefix.add(batches(0, 10), 0, 10, source.view().epochs(), 0);
             prefix.finish();
             assertThat(log.tiering().prepend(prefix, 1)).isTrue();
         }

@@ -121,7 +121,8 @@ public record TieringCheck(ClusterImage image, ControllerSettings settings, Conf
     private static InvalidConfigurationException notCompactable(String topic) {
         return new InvalidConfigurationException("The topic " + topic + " cannot be compacted while some of its records"
                 + " are read from the object store. After a restore, that lasts until retention has deleted them."
-                + " After " + ENABLE + " is switched off, try again in a few seconds.");
+                + " After " + ENABLE
+                + " is switched off, it lasts until all replicas are in sync and have downloaded them.");
     }
 
     private boolean isCompacted(Map<String, String> own) {
