@@ -42,16 +42,6 @@ public record CutPeers(ServiceCluster cluster) {
         return CALL.sendToEach(cluster, nodeIds, step, this::serve).byNode();
     }
 
-    /// Whether a node responds, but does not know the request. Blocks.
-    boolean hasOlderRelease() {
-        return cluster.metadata().image().nodes().values().stream()
-                .filter(node -> !node.fenced() && node.id() != cluster.nodeId())
-                .anyMatch(node -> CALL.exchange(cluster.peers(), node.id(), new ReadEnds(List.of()))
-                        .thenApply(reply -> reply.checked().isEmpty())
-                        .exceptionally(_ -> false)
-                        .join());
-    }
-
     /// Blocks.
     public void respond(ClientRequest request) {
         CALL.respond(request, this::serve);

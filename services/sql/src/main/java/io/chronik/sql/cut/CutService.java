@@ -10,6 +10,7 @@ import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.records.CommitPause;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import java.util.List;
@@ -60,8 +61,9 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
                 .filter(topic -> !isCompacted(image, topic))
                 .map(TopicImage::id)
                 .toList();
+        Optional<String> mirrorDoubt = request.needsEnds() ? mirrorDoubt(image, topics) : Optional.empty();
         if (!request.needsEnds() || CommitPause.coordinators(image).isEmpty())
-            return new Cut(List.of(), uncompacted, Optional.empty());
+            return new Cut(List.of(), uncompacted, mirrorDoubt);
         for (int attempt = 1; ; attempt++) {
             CutCheck check = take(topics, attempt > 1);
             CutCheck.Verdict verdict = check.of(topics);
@@ -70,7 +72,7 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
                     check.currentEnds(),
                     uncompacted,
                     switch (verdict) {
-                        case ATOMIC -> Optional.empty();
+                        case ATOMIC -> mirrorDoubt;
                         case OVERLAPPED ->
                             throw new CoordinatorNotAvailableException(
                                     "a transaction is committed, but not yet in all of its"
@@ -80,11 +82,22 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
         }
     }
 
+    private static Optional<String> mirrorDoubt(ClusterImage image, List<TopicImage> topics) {
+        int mirroredCount = topics.stream()
+                .filter(topic -> image.links().linkOf(topic.id()).isPresent())
+                .mapToInt(topic -> topic.partitions().size())
+                .sum();
+        return mirroredCount > 1 ? Optional.of("a link copies each partition by itself") : Optional.empty();
+    }
+
     /// Throws a retriable error unless a transaction is unlikely to be involved, or waiting would not help.
     private String doubt(CutCheck check, List<TopicImage> topics) {
         String silence = "a leader or a transaction coordinator did not respond";
         if (check.isSettled(topics)) return silence;
-        if (peers.hasOlderRelease()) return "a node runs an older release";
+        if (cluster.metadata().image().nodes().values().stream()
+                .anyMatch(
+                        node -> !node.fenced() && node.metadataVersions().newest() < MetadataVersions.FAULT_TOLERANCE))
+            return "a node runs an older release";
         throw new CoordinatorNotAvailableException(silence);
     }
 

@@ -66,6 +66,10 @@ final class EngineErrors {
         return type.equals("Binder") || type.equals("Conversion");
     }
 
+    boolean isOutOfMemory() {
+        return type.equals("Out of Memory");
+    }
+
     boolean rejectsNanoseconds() {
         return type.equals("Binder") && message.contains("_NS");
     }
@@ -78,7 +82,7 @@ final class EngineErrors {
 
     /// @param place describes a byte offset of the statement, if it is in the user's text
     SqlError error(QueryLimits limits, Path temporary, IntFunction<Optional<String>> place) {
-        if (type.equals("Out of Memory")) return new SqlError(SqlError.Kind.OUT_OF_MEMORY, outOfMemory(limits));
+        if (isOutOfMemory()) return new SqlError(SqlError.Kind.OUT_OF_MEMORY, outOfMemory(limits));
         if (message.contains("but it exists in the") || message.contains("requires the extension"))
             return new SqlError(
                     SqlError.Kind.NOT_SUPPORTED,

@@ -66,6 +66,10 @@ final class QueryBinder {
         return ColumnUses.mayStopEarly(statement);
     }
 
+    boolean parsesJson() {
+        return !ColumnUses.jsonArguments(statement).isEmpty();
+    }
+
     /// From now on, comparisons and functions get these columns in microseconds, because DuckDB has few for
     /// nanoseconds. Returns whether that changes the statement.
     ///
@@ -116,8 +120,22 @@ final class QueryBinder {
             database.execute(
                     "CREATE VIEW " + schema + "." + SqlNames.quoted(table.path().getLast()) + " AS " + select);
         }
-        Rewrite rewrite = rewrite(schemas);
+        Set<String> macros = new HashSet<>();
+        Rewrite rewrite = rewrite(schemas, macros);
+        for (SyntaxNode text : QuotedFractions.in(statement, places -> typeAt(places, rewrite(schemas, macros))))
+            rewrite.replaceConstant(text, QuotedFractions.textOf(text));
         return new BoundQuery(checked("(" + rewrite.text() + "\n)"), rewrite, parameters, scans);
+    }
+
+    private Optional<String> typeAt(List<SyntaxNode> places, Rewrite probe) {
+        int number = parameters.values().size() + 1;
+        places.forEach(place -> probe.replaceConstant(place, "$" + number));
+        try (var prepared = database.prepare(checked("(" + probe.text() + "\n)"), List.of())) {
+            return Optional.of(prepared.getParameterMetaData().getParameterTypeName(number))
+                    .filter(type -> !type.equals("INVALID") && !type.equals("UNKNOWN"));
+        } catch (SQLException | IOException | QueryRejected _) {
+            return Optional.empty(); // If the statement is wrong, it says so itself.
+        }
     }
 
     /// The sample covers all partitions, so that columns do not depend on conditions. If that fails, it covers those
@@ -136,7 +154,7 @@ final class QueryBinder {
         }
     }
 
-    private Rewrite rewrite(Map<SyntaxNode, String> schemas) throws SQLException {
+    private Rewrite rewrite(Map<SyntaxNode, String> schemas, Set<String> macros) throws SQLException {
         Rewrite rewrite = new Rewrite(text);
         rewrite.moveTables(schemas);
         parameters.rewrite(rewrite);
@@ -144,7 +162,6 @@ final class QueryBinder {
             int qualifiers = qualifiersOf(node.columnNames());
             if (qualifiers > 0) rewrite.dropQualifier(node, qualifiers);
         }
-        Set<String> macros = new HashSet<>();
         // A record that is not JSON has no fields, and must not fail the query.
         for (SyntaxNode column : ColumnUses.readAsJson(statement)) wrap(column, "JSON", rewrite, macros);
         for (SyntaxNode column : ColumnUses.operands(statement, nanosecondNames.keySet()))

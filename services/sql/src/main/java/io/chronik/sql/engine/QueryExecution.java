@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
@@ -25,6 +26,9 @@ final class QueryExecution {
     private static final int MAX_RUNS = 20;
     private static final String MICROSECONDS = "Times in nanoseconds were compared and computed with in microseconds."
             + " epoch_ns() has all their digits.";
+    private static final String ROUNDED =
+            "A record has a fraction with more digits than a DOUBLE holds, and JSON functions"
+                    + " round those. Its column, and the text of _value, have all digits.";
 
     private final QueryDatabase database;
     private final QueryInputs inputs;
@@ -39,6 +43,7 @@ final class QueryExecution {
     private boolean mayStopEarly;
     private boolean hasAllColumns;
     private volatile boolean usesMicroseconds;
+    private volatile boolean parsesJson;
 
     /// @param directory for the query's temporary files
     QueryExecution(
@@ -99,6 +104,7 @@ final class QueryExecution {
     private Optional<SqlError> run(UserStatement.Action action, QueryBinder binder, TopicTables opened)
             throws SQLException, IOException {
         mayStopEarly = query.maxRows().isPresent() || binder.mayStopEarly();
+        parsesJson = binder.parsesJson();
         for (int runs = 1; !isInterrupted; runs++) {
             try {
                 Optional<SqlError> error = runOnce(action, binder, opened);
@@ -146,6 +152,8 @@ final class QueryExecution {
     /// Returns whether another run can avoid the error.
     private boolean adapt(EngineErrors error, QueryBinder binder, TopicTables opened) {
         if (opened.widenColumns()) return true;
+        // DuckDB decodes 2,048 rows of a copy at once, however large they are. The scan of the log limits their bytes.
+        if (error.isOutOfMemory()) return opened.avoidCopies();
         if (error.rejectsNanoseconds() && binder.computeInMicroseconds(opened.nanosecondNames())) {
             usesMicroseconds = true;
             opened.restart();
@@ -203,7 +211,10 @@ final class QueryExecution {
     SqlStats stats(long elapsedMs) {
         TopicTables opened = tables;
         if (opened == null) return new SqlStats(elapsedMs, 0, 0, 0, 0, 0, List.of());
-        return opened.stats(elapsedMs, usesMicroseconds ? List.of(MICROSECONDS) : List.of());
+        List<String> notes = new ArrayList<>();
+        if (usesMicroseconds) notes.add(MICROSECONDS);
+        if (parsesJson && opened.hasReadLongFraction()) notes.add(ROUNDED);
+        return opened.stats(elapsedMs, notes);
     }
 
     /// Must be repeated until [#run] returns, because DuckDB forgets an interrupt when a statement starts.

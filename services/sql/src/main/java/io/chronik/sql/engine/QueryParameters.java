@@ -103,8 +103,13 @@ final class QueryParameters {
         }
     }
 
+    /// Whether it is an integer or a decimal.
+    static boolean isExact(String type) {
+        return EXACT_TYPE.matcher(type).matches();
+    }
+
     /// The digits after the point, without trailing zeros; 0 for a text that is no number.
-    private static int scaleOf(String value) {
+    static int scaleOf(String value) {
         return NUMBER.matcher(value).matches()
                 ? Math.max(0, new BigDecimal(value).stripTrailingZeros().scale())
                 : 0;

@@ -42,6 +42,13 @@ public final class ColumnUses {
 
     /// The references to `_value` and `_key` that a function or an arrow reads as JSON.
     public static List<SyntaxNode> readAsJson(SyntaxNode statement) {
+        return jsonArguments(statement).stream()
+                .filter(column -> isNamed(column, RAW_COLUMNS))
+                .toList();
+    }
+
+    /// The expressions that a JSON function or operator parses.
+    public static List<SyntaxNode> jsonArguments(SyntaxNode statement) {
         return statement.all().stream()
                 .flatMap(node -> node.expressionClass().equals("LAMBDA")
                         ? Stream.of(node.child("lhs"))
@@ -49,7 +56,6 @@ public final class ColumnUses {
                         : READS_JSON.matcher(node.functionName()).matches()
                                 ? node.arguments().stream().limit(1)
                                 : Stream.of())
-                .filter(column -> isNamed(column, RAW_COLUMNS))
                 .toList();
     }
 

@@ -77,6 +77,10 @@ public final class Rewrite {
         replace(at, hasNumber ? at + 1 : at, text);
     }
 
+    public void replaceConstant(SyntaxNode constant, String text) {
+        original.indexOf(constant).ifPresent(at -> replace(at, at, text));
+    }
+
     private void replace(int first, int last, String text) {
         edits.put(original.token(first).start(), new Edit(original.token(last).end(), " " + text + " "));
     }

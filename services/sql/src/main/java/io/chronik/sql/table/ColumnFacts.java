@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param hasFields whether the columns are the fields of objects
 /// @param lacksFields whether some fields are not columns
-/// @param largeIntegerColumns those that a double would round
+/// @param beyondDoubleColumns those with a number that a double would round
 /// @param bases the versions by which the records were resolved
 public record ColumnFacts(
-        boolean hasFields, boolean lacksFields, List<String> largeIntegerColumns, List<LaterVersions.Basis> bases) {}
+        boolean hasFields, boolean lacksFields, List<String> beyondDoubleColumns, List<LaterVersions.Basis> bases) {}

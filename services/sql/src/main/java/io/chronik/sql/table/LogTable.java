@@ -50,6 +50,7 @@ final class LogTable implements TopicTable {
     private final List<OffsetRange> scanned = new ArrayList<>();
 
     private int comparedRevision;
+    private boolean avoidsCopies;
     private volatile boolean isPartlySurveyed;
     private volatile @Nullable SampledTopic sampled;
     private volatile @Nullable ScanLayout layout;
@@ -140,6 +141,21 @@ final class LogTable implements TopicTable {
         return new DecodingCounts(now.undecodable.count(), now.unreadable.count(), mismatched, notes);
     }
 
+    /// Whether JSON that the query has read has a fraction which a double would round.
+    boolean hasReadLongFraction() {
+        return scanColumns().stream()
+                .anyMatch(column -> column.type() != DataType.Scalar.LONG
+                        && column.type() != DataType.Scalar.DOUBLE
+                        && counters.beyondDoubleColumns.contains(column.name()));
+    }
+
+    /// The next run reads only the log. Returns false if this one has used no copy.
+    boolean avoidCopies() {
+        boolean hasUsed = counters.copiedRecords.get() > 0;
+        avoidsCopies = true;
+        return hasUsed;
+    }
+
     /// Why the columns may not be what the user expects.
     List<String> columnNotes() {
         ScanLayout now = layout;
@@ -171,7 +187,7 @@ final class LogTable implements TopicTable {
         return new ColumnFacts(
                 layout().table().has(ScanColumn.Origin.FIELD),
                 layout().table().lacksFields(),
-                List.copyOf(counters.largeIntegerColumns),
+                List.copyOf(counters.beyondDoubleColumns),
                 requireNonNull(sampled).bases());
     }
 
@@ -327,7 +343,7 @@ final class LogTable implements TopicTable {
             SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed, Predicate<String> isMentioned) {
         StringJoiner sql = new StringJoiner(" UNION ALL ");
         List<OffsetRange> copied = new ArrayList<>();
-        if (sample.mayUseSchemas() && !ranges.isEmpty()) {
+        if (sample.mayUseSchemas() && !ranges.isEmpty() && !avoidsCopies) {
             // A copy may have been written after transactions ended that are open for this query.
             List<OffsetRange> stable = ranges.stream()
                     .map(range -> range.before(reads.call(source -> source.stableOffset(topic, range.partition()))))
@@ -355,6 +371,7 @@ final class LogTable implements TopicTable {
         if (needed.stream().anyMatch(ScanColumn::isTyped))
             isNew |= counters.unreadable.addTotal(part.range(), counts.unreadableRecords());
         for (ScanColumn column : needed) {
+            if (part.beyondDoubleColumns().contains(column.name())) counters.beyondDoubleColumns.add(column.name());
             Long mismatched = counts.mismatchedValues().get(column.name());
             if (mismatched != null) isNew |= counters.mismatches(column.name()).addTotal(part.range(), mismatched);
         }

@@ -31,5 +31,6 @@ public interface TableCopies {
     record Replacement(String sql, List<Part> parts) {}
 
     /// @param counts for the records in `range`. They are reported once, however often a query reads that range.
-    record Part(OffsetRange range, long records, DecodingCounts counts) {}
+    /// @param beyondDoubleColumns see [ColumnFacts]
+    record Part(OffsetRange range, long records, DecodingCounts counts, List<String> beyondDoubleColumns) {}
 }

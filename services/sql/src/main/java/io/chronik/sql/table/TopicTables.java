@@ -155,6 +155,19 @@ public final class TopicTables {
         return isOutdated;
     }
 
+    /// Prepares a run without Parquet copies, and returns false if this one has used none.
+    public boolean avoidCopies() {
+        boolean hasUsed = false;
+        for (LogTable table : tables.values()) hasUsed |= table.avoidCopies();
+        if (hasUsed) restart();
+        return hasUsed;
+    }
+
+    /// Whether a JSON function could have rounded a number.
+    public boolean hasReadLongFraction() {
+        return tables.values().stream().anyMatch(LogTable::hasReadLongFraction);
+    }
+
     /// Prepares another run.
     public void restart() {
         tables.values().forEach(LogTable::restart);

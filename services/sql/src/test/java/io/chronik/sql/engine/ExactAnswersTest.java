@@ -87,6 +87,26 @@ class ExactAnswersTest {
         assertThat(all.last().stats().topics().getFirst().mismatchedValues()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            max(_value->>'v')          | -0.12345678901234567891   | true
+            max(v->>0)                 | [12345678901234567.89]    | true
+            max(v->>0)                 | [0.30000000000000004]     | false
+            max(v->>0)                 | [123456789012345678901]   | false
+            max(_value->>'v')          | '0.12345678901234567891'  | false
+            max(v)                     | [12345678901234567.89]    | false
+            """)
+    void aJsonFunctionSaysWhenItMayHaveRounded(String expression, String odd, boolean hasNote) {
+        create("t", "7", odd);
+
+        TestEngine.Result result = engine.run("SELECT " + expression + " FROM t");
+
+        assertThat(result.lines()).hasSize(1);
+        assertThat(result.last().stats().topics().getFirst().notes().stream()
+                        .anyMatch(note -> note.contains("JSON functions round")))
+                .isEqualTo(hasNote);
+    }
+
     @Test
     void noAnswerDependsOnEarlierQueries() {
         IntFunction<String> event = i -> i >= ODD && i < ODD + 400

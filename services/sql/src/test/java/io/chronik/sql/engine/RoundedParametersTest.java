@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RoundedParametersTest {
@@ -35,6 +36,22 @@ class RoundedParametersTest {
         assertThat(run("id > $1::DOUBLE", "5.6").lines()).containsExactly("6");
         assertThat(run("id::DECIMAL(9,1) > $1", "5.6").lines()).containsExactly("6");
         assertThat(run("id || '.6' = $1", "5.6").lines()).containsExactly("5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            count(*) FROM t WHERE id > '5.6'                                 | 1
+            count(*) FROM t WHERE '5.6' <= id AND id::VARCHAR <> '5.6'       | 1
+            count(*) FROM t WHERE id IN ('1.4', '2.6', '4')                  | 1
+            count(*) FROM t WHERE id BETWEEN '0.4' AND ' 5.6'                | 5
+            count(*) FROM t WHERE id::DECIMAL(9,1) >= '5.04'                 | 1
+            count(*) FROM t WHERE id + 1 = '5.6'                             | 0
+            count(*) FROM t WHERE concat(id, '.60') IN ('5.6', '4.60', 'x')  | 1
+            count(*) FROM t GROUP BY id > '5.6' HAVING id > '5.6'            | 1
+            """)
+    void aFractionInQuotesIsComparedExactly(String query, String count) {
+        assertThat(new TestEngine(new MemoryTopics(), temporary).lines("WITH t(id) AS (FROM range(7)) SELECT " + query))
+                .containsExactly(count);
     }
 
     private TestEngine.Result run(String condition, String value) {

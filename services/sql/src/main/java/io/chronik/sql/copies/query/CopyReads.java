@@ -60,7 +60,7 @@ final class CopyReads {
         return storedType.equals(column.type())
                 || (storedType.equals("BIGINT")
                         && column.type().equals("DOUBLE")
-                        && !facts.largeIntegerColumns().contains(column.name()));
+                        && !facts.beyondDoubleColumns().contains(column.name()));
     }
 
     /// Whether the file has the wanted columns just as the table does.
@@ -87,7 +87,13 @@ final class CopyReads {
         byColumns
                 .computeIfAbsent(contents.columns(), _ -> new ArrayList<>())
                 .add(new Piece(
-                        path, isWhole, new TableCopies.Part(range, records, isWhole ? counts : DecodingCounts.NONE)));
+                        path,
+                        isWhole,
+                        new TableCopies.Part(
+                                range,
+                                records,
+                                isWhole ? counts : DecodingCounts.NONE,
+                                contents.facts().beyondDoubleColumns())));
     }
 
     List<TableCopies.Replacement> replacements() {

@@ -51,6 +51,25 @@ public final class JsonNumbers {
         return integer >= -MAX_DOUBLE_INTEGER && integer <= MAX_DOUBLE_INTEGER;
     }
 
+    /// Whether the JSON text has a number with a point whose digits a double would change. Such a number is longer
+    /// than the step, so most bytes are not read.
+    public static boolean hasLongFraction(byte[] in, int start, int end) {
+        for (int at = start; at < end; at += EXACT_DOUBLE_DIGITS) {
+            int from = at;
+            while (from >= start && isDigitOrPoint(in[from])) from--;
+            if (from == at) continue;
+            while (at + 1 < end && isDigitOrPoint(in[at + 1])) at++;
+            if (from >= start && "-:,[ \t\r\n".indexOf(in[from]) < 0) continue;
+            int to = JsonScanner.anyNumber(in, ++from, end);
+            if (to > from && !isInteger(in, from, to) && !isDouble(in, from, to)) return true;
+        }
+        return false;
+    }
+
+    private static boolean isDigitOrPoint(byte b) {
+        return b == '.' || (b >= '0' && b <= '9');
+    }
+
     /// Whether the number has few digits and no exponent.
     public static boolean isShort(byte[] in, int start, int end) {
         if (end - start > EXACT_DOUBLE_DIGITS) return false;

@@ -30,7 +30,7 @@ final class ColumnWriter {
     private final NestedConverter nested = new NestedConverter();
     private final List<Problem> mismatches = new ArrayList<>();
     private final String mismatchReason;
-    private boolean hasLargeInteger;
+    private boolean isBeyondDouble;
     private @Nullable DuckDBWritableVector vector;
     private byte @Nullable [][] texts;
 
@@ -84,6 +84,7 @@ final class ColumnWriter {
             setNull(row);
             return true;
         }
+        if (!isScalar || type == DataType.Scalar.ANY) isBeyondDouble |= JsonNumbers.hasLongFraction(in, start, end);
         if (!isScalar) {
             setText(row, nested.convert(type, in, start, end));
             if (nested.mismatches() > 0) addMismatches(record, nested.mismatches());
@@ -98,13 +99,19 @@ final class ColumnWriter {
         switch (transport) {
             case BOOLEAN -> setBoolean(row, scalars.longValue() != 0);
             case BIGINT -> {
-                hasLargeInteger |= !JsonNumbers.isDouble(scalars.longValue());
+                isBeyondDouble |= !JsonNumbers.isDouble(scalars.longValue());
                 setLong(row, scalars.longValue());
             }
             case DOUBLE -> vector().setDouble(row, scalars.doubleValue());
             case VARCHAR -> setText(row, scalars.text());
         }
         return true;
+    }
+
+    /// A key or a value, which a query can parse as JSON.
+    void setDocument(int row, byte @Nullable [] text) {
+        if (text != null) isBeyondDouble |= JsonNumbers.hasLongFraction(text, 0, text.length);
+        setText(row, text);
     }
 
     private void addMismatches(RecordCursor record, int count) {
@@ -116,7 +123,7 @@ final class ColumnWriter {
         texts = null;
         if (!mismatches.isEmpty()) counters.mismatches(column.name()).add(done, mismatches);
         mismatches.clear();
-        if (hasLargeInteger) counters.largeIntegerColumns.add(column.name());
+        if (isBeyondDouble) counters.beyondDoubleColumns.add(column.name());
     }
 
     private DuckDBWritableVector vector() {

@@ -99,8 +99,8 @@ final class RowWriter {
                         column.setNull(count);
                     else column.setLong(count, timestampMs * 1_000);
                 }
-                case KEY -> column.setText(count, RecordTexts.key(record, topic.schemas));
-                case VALUE -> column.setText(count, isJson ? json.shown(record) : RecordTexts.value(record));
+                case KEY -> column.setDocument(count, RecordTexts.key(record, topic.schemas));
+                case VALUE -> column.setDocument(count, isJson ? json.shown(record) : RecordTexts.value(record));
                 case HEADERS -> column.setText(count, RecordTexts.headers(record));
                 case TOMBSTONE -> column.setBoolean(count, isTombstone);
             }

@@ -18,8 +18,8 @@ public final class ScanCounters {
     /// Those of the undecodable records that name a schema, if the query reads typed columns.
     public final ProblemCounter unreadable = new ProblemCounter();
 
-    /// The columns of integers that a double would round.
-    public final Set<String> largeIntegerColumns = new ConcurrentSkipListSet<>();
+    /// The columns that have a number which a double would round: an integer, or a fraction within JSON.
+    public final Set<String> beyondDoubleColumns = new ConcurrentSkipListSet<>();
 
     private final Map<String, ProblemCounter> mismatches = new ConcurrentSkipListMap<>();
 

@@ -18,6 +18,7 @@ import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.engine.TestEngine;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
+import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.table.ScanBounds;
 import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
@@ -61,6 +62,7 @@ class CopiedTablesTest {
     private final SourceTopic topic = topics.create("orders", 2);
     private TopicCopier copier;
     private long nowMs;
+    private long maxFileBytes = 1 << 20;
 
     private record Answer(List<String> rows, long undecodable, long mismatched) {}
 
@@ -88,7 +90,13 @@ class CopiedTablesTest {
                 new ParquetWriter(topics, Long.MAX_VALUE).write(source, range, maxBytes, path);
         copier = new TopicCopier(
                 new CopyContext(
-                        leadership, writer, Optional.empty(), () -> nowMs, 10, 1 << 20, new CopyContext.Counters()),
+                        leadership,
+                        writer,
+                        Optional.empty(),
+                        () -> nowMs,
+                        10,
+                        maxFileBytes,
+                        new CopyContext.Counters()),
                 directory,
                 topic);
     }
@@ -136,6 +144,43 @@ class CopiedTablesTest {
 
         // Then
         assertThat(assertSame(added)).isEqualTo(5);
+    }
+
+    @Test
+    void aCopyThatNeedsTooMuchMemoryIsReadFromTheLog() throws Exception {
+        Random random = new Random(1);
+        for (int i = 0; i < 300; i++)
+            topics.append(
+                    "orders",
+                    0,
+                    i,
+                    "k",
+                    "{\"b\":\"" + random.nextLong(1L << 40, 1L << 41) + "x".repeat(200_000) + "\"}");
+        maxFileBytes = 1 << 30;
+        startCopier();
+        catchUp();
+
+        TestEngine.Result result = query("SELECT sum(length(b)) FROM orders", 40 << 20);
+
+        assertThat(result.lines()).containsExactly(String.valueOf(300 * 200_013));
+        assertThat(result.last().stats().parquetRecords()).isZero();
+    }
+
+    @Test
+    void aLongFractionInACopyIsReported() throws Exception {
+        topics.append("orders", 0, 1, "k", "{\"n\":0.12345678901234567891}");
+        catchUp();
+
+        SqlStats stats =
+                query("SELECT _value->>'n' FROM orders", 256 << 20).last().stats();
+
+        assertThat(stats.parquetRecords()).isOne();
+        assertThat(stats.topics().getFirst().notes()).singleElement().asString().contains("JSON functions round");
+    }
+
+    private TestEngine.Result query(String text, long memoryBytes) {
+        var engine = new TestEngine(topics, directory, new QueryLimits(1, memoryBytes, 0));
+        return TestEngine.Result.of(engine.start(SqlQuery.of(text), copies()));
     }
 
     @Test
