@@ -99,6 +99,9 @@ public final class EngineProcesses implements AutoCloseable {
                     memory.heapBytes(),
                     nice,
                     List.of(
+                            // Less inlining lets a new child reach its full speed sooner.
+                            "-XX:FreqInlineSize=100",
+                            "-XX:InlineSmallCode=1000",
                             "-Djava.library.path=" + libraryDirectory,
                             "-DZstdTempFolder=" + codecs,
                             "-Dorg.xerial.snappy.tempdir=" + codecs),

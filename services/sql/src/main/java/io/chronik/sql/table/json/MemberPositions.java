@@ -104,7 +104,7 @@ public final class MemberPositions {
                 current);
     }
 
-    private static long mask(int bytes) {
+    static long mask(int bytes) {
         return bytes >= Long.BYTES ? -1 : (1L << (Byte.SIZE * Math.max(0, bytes))) - 1;
     }
 
