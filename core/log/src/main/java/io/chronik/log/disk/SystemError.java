@@ -1,5 +1,6 @@
 package io.chronik.log.disk;
 
+import java.nio.file.NoSuchFileException;
 import java.util.function.IntFunction;
 
 /// The operating system errors that Chronik handles specially. Java exposes only an error's message, which depends
@@ -45,6 +46,8 @@ public enum SystemError {
     /// `texts` returns libc's message for an errno, or an empty string if it is unknown.
     boolean isCauseOf(Throwable thrown, IntFunction<String> texts) {
         if (isSaid(thrown, english)) return true;
+        // Each start meets missing files, and must not pay for linking libc.
+        if (thrown instanceof NoSuchFileException && thrown.getCause() == null) return false;
         String here = texts.apply(linuxNumber);
         return !here.isEmpty() && isSaid(thrown, here);
     }
