@@ -2,11 +2,15 @@ package io.chronik.bench;
 
 import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
+import io.chronik.bench.cases.VolumeRun;
 import io.chronik.bench.load.app.WarmUpLimits;
 import picocli.CommandLine.Option;
 
 /// How long the runs of the cases `app-*` take. Each command has its own defaults.
 final class ApplicationOptions {
+    /// What a warm-up writes to a volume takes memory.
+    private static final int MAX_VOLUME_WARM_UP_SECONDS = 15;
+
     @Option(
             names = "--app-seconds",
             description = "Shortens the measured part of app-* runs to this, and the backlog in proportion. The tables"
@@ -30,6 +34,10 @@ final class ApplicationOptions {
 
     double maxSeconds() {
         return maxSeconds;
+    }
+
+    VolumeRun run(Case.OnVolume load) {
+        return new VolumeRun(load, Math.min(maxWarmUpSeconds, MAX_VOLUME_WARM_UP_SECONDS), maxSeconds);
     }
 
     /// `round` counts the runs of the case on one broker, from 0.

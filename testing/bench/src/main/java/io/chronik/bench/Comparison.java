@@ -26,7 +26,7 @@ final class Comparison {
 
         int rounds(Case each) {
             return switch (each) {
-                case Case.Load _, Case.App _ -> pairs;
+                case Case.Load _, Case.App _, Case.OnVolume _ -> pairs;
                 case Case.Lifecycle lifecycle -> Math.min(pairs, lifecycle.rounds());
                 case Case.Series _ -> Math.min(pairs, SERIES_ROUNDS);
             };
@@ -122,6 +122,7 @@ final class Comparison {
             switch (each) {
                 case Case.Load load -> add(each, broker, fleet.load(broker, load, plan.seconds));
                 case Case.App app -> add(each, broker, fleet.application(broker, app, plan.applications, round));
+                case Case.OnVolume load -> add(each, broker, fleet.onVolumes(broker, plan.applications.run(load)));
                 case Case.Lifecycle lifecycle -> {
                     fleet.pauseAll();
                     add(each, broker, lifecycle.run().of(recipe(broker), work));

@@ -3,11 +3,13 @@ package io.chronik.bench;
 import io.chronik.bench.broker.BrokerCluster;
 import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Brokers;
+import io.chronik.bench.broker.BrokersOnVolumes;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.broker.SecuredBroker;
 import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Clusters;
+import io.chronik.bench.cases.VolumeRun;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.RawProducers;
 import io.chronik.bench.load.RawProducers.Shape;
@@ -78,6 +80,21 @@ final class Fleet implements AutoCloseable {
         // Otherwise the next broker would have to reclaim these pages.
         if (cold) brokers.forgetPages();
         return measured;
+    }
+
+    /// Volumes are held in memory, so each run has its own brokers, and ends them.
+    Measured onVolumes(String name, VolumeRun run) {
+        pauseAll();
+        try (BrokersOnVolumes mounted = new BrokersOnVolumes()) {
+            Brokers brokers = mounted.start(
+                    recipe(name).withoutRebalanceDelay(),
+                    work,
+                    run.load().app().nodes(),
+                    run.load().profile(),
+                    run.sizeGib());
+            awaitService(brokers);
+            return run.on(brokers, mounted.directories());
+        }
     }
 
     private Measured measure(Brokers brokers, boolean cold, Supplier<Measured> run) {

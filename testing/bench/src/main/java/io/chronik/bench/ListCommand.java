@@ -15,6 +15,7 @@ final class ListCommand implements Callable<Integer> {
                 case Case.Load _ -> "load";
                 case Case.App app -> app.hasBacklog() ? "load (compare only)" : "load";
                 case Case.Lifecycle _ -> "lifecycle (compare only)";
+                case Case.OnVolume _ -> "volumes (compare only, as root)";
                 case Case.Series _ -> "faults (compare only)";
             };
             System.out.println(each.name() + "  " + String.join(" ", each.brokers()) + "  " + kind);

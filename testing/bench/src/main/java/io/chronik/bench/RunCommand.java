@@ -76,7 +76,8 @@ final class RunCommand implements Callable<Integer> {
                 new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS)
                         .run(app.withoutExtra(), true, 0)
                         .on(target, Bench.defaultWork());
-            case Case.Lifecycle _, Case.Series _ -> throw new IllegalArgumentException(each.name() + " is not a load");
+            case Case.Lifecycle _, Case.Series _, Case.OnVolume _ ->
+                throw new IllegalArgumentException(each.name() + " is not a load");
         };
     }
 
@@ -87,7 +88,7 @@ final class RunCommand implements Callable<Integer> {
                 .filter(each -> switch (each) {
                     case Case.Load load -> !load.secured() && !load.cold() && (load.nodes() == 1 || named);
                     case Case.App app -> !app.hasBacklog() && (app.nodes() == 1 || named);
-                    case Case.Lifecycle _, Case.Series _ -> false;
+                    case Case.Lifecycle _, Case.Series _, Case.OnVolume _ -> false;
                 })
                 .toList();
         if (loads.isEmpty())

@@ -3,6 +3,7 @@ package io.chronik.bench.broker;
 import io.chronik.bench.load.Target;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,15 @@ public final class BrokerCluster implements Brokers {
 
     /// Starts all at the same time. Returns before they serve.
     public static BrokerCluster start(Recipe recipe, Path work, int count) {
-        List<Integer> ports = BrokerProcess.freePorts(count);
+        return start(recipe, Collections.nCopies(count, work));
+    }
+
+    /// The same, with one node below each directory.
+    static BrokerCluster start(Recipe recipe, List<Path> directories) {
+        List<Integer> ports = BrokerProcess.freePorts(directories.size());
         List<NodePlacement> seats = new ArrayList<>();
-        for (int id = 1; id <= count; id++) seats.add(NodePlacement.onLoopback(id, ports));
-        return new BrokerCluster(start(recipe, work, seats), null);
+        for (int id = 1; id <= ports.size(); id++) seats.add(NodePlacement.onLoopback(id, ports));
+        return new BrokerCluster(start(recipe, directories, seats), null);
     }
 
     /// The same, each node in a network namespace of its own, so that it can be cut off.
@@ -33,17 +39,18 @@ public final class BrokerCluster implements Brokers {
         for (int id = 1; id <= count; id++)
             seats.add(new NodePlacement(id, network.hosts(), ports, network.command(id)));
         try {
-            return new BrokerCluster(start(recipe, work, seats), network);
+            return new BrokerCluster(start(recipe, Collections.nCopies(count, work), seats), network);
         } catch (RuntimeException e) {
             network.close();
             throw e;
         }
     }
 
-    private static List<BrokerProcess> start(Recipe recipe, Path work, List<NodePlacement> seats) {
+    private static List<BrokerProcess> start(Recipe recipe, List<Path> directories, List<NodePlacement> seats) {
         List<BrokerProcess> nodes = new ArrayList<>();
         try {
-            for (NodePlacement seat : seats) nodes.add(BrokerProcess.start(recipe, work, seat));
+            for (NodePlacement seat : seats)
+                nodes.add(BrokerProcess.start(recipe, directories.get(seat.id() - 1), seat));
             return nodes;
         } catch (RuntimeException e) {
             nodes.forEach(BrokerProcess::close);

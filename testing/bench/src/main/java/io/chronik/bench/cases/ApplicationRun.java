@@ -43,9 +43,7 @@ public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSecond
         Workload workload = app.workload();
         if (!workload.isFullSpeed()) awaitSteadyDisk(work);
         try (Topics topics = new Topics(target)) {
-            String topic = workload.replicas() == 1
-                    ? topics.create(workload.partitions())
-                    : topics.createReplicated(workload.partitions(), workload.replicas(), Clusters.TWO_IN_SYNC);
+            String topic = createTopic(topics, workload);
             try (Application application = new Application(target, topic, workload)) {
                 if (app.extra() != Extra.DISK_WRITES) return measure(target, application);
                 DeviceFigures.sync();
@@ -62,6 +60,12 @@ public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSecond
         }
     }
 
+    static String createTopic(Topics topics, Workload workload) {
+        return workload.replicas() == 1
+                ? topics.create(workload.partitions())
+                : topics.createReplicated(workload.partitions(), workload.replicas(), Clusters.TWO_IN_SYNC);
+    }
+
     /// The page cache of the run before has just been freed, which must not count as this run's latency.
     private static void awaitSteadyDisk(Path work) {
         try (DiskProbe probe = new DiskProbe(work)) {
@@ -72,7 +76,7 @@ public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSecond
     }
 
     private Measured measure(Target target, Application application) {
-        int warmUpSeconds = application.warmUp(warmUp);
+        int warmUpSeconds = application.warmUp(warmUp, () -> {});
         Measured measured = app.hasBacklog()
                 ? Backlog.measureDuringCatchUp(target, application)
                 : application.measureWhile(Application.forSeconds(seconds()));

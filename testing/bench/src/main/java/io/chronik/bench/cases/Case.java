@@ -4,6 +4,7 @@ import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.app.Workload;
+import io.chronik.bench.machine.Volume;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,6 +66,19 @@ public sealed interface Case {
 
         public App withoutExtra() {
             return new App(name, brokers, workload, Extra.NONE);
+        }
+    }
+
+    /// An application on new brokers that have a volume each; see [VolumeRun].
+    record OnVolume(App app, Volume.Profile profile) implements Case {
+        @Override
+        public String name() {
+            return app.name();
+        }
+
+        @Override
+        public List<String> brokers() {
+            return app.brokers();
         }
     }
 

@@ -43,6 +43,7 @@ public final class Cases {
     public static List<Case> all(int quietMinutes, double tiersGb, int queryRecords) {
         List<Case> cases = new ArrayList<>();
         Applications.addTo(cases, BOTH, ALONE);
+        Volumes.addTo(cases, BOTH);
         javaProducers(cases);
         for (int connections : new int[] {1, 8, 64}) {
             cases.add(raw(sync(connections, 1), BROKERS, new Shape(connections, 1, 1, 1, 100)));

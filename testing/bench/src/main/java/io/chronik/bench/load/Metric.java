@@ -33,6 +33,7 @@ public final class Metric {
     public static final String DISK_PER_LOG_BYTE = "diskBytesPerLogByte";
     public static final String DISK_PER_PAYLOAD_BYTE = "diskBytesPerPayloadByte";
     public static final String BACKLOG_GB = "backlogGb";
+    public static final String SHARE_OF_BANDWIDTH = "shareOfBandwidth";
     public static final String CATCH_UP_MIB_PER_SECOND = "catchUpMibPerSecond";
     public static final String WARM_UP_SECONDS = "warmUpSeconds";
 

@@ -86,7 +86,7 @@ public final class HeadlineTable {
                     case Case.Load load -> load.nodes() == 1;
                     case Case.App app -> app.nodes() == 1 && !app.hasBacklog();
                     case Case.Lifecycle _ -> true;
-                    case Case.Series _ -> false;
+                    case Case.Series _, Case.OnVolume _ -> false;
                 })
                 // The headline has no disk writes, and waiting for them takes time.
                 .map(each -> each instanceof Case.App app ? app.withoutExtra() : each)

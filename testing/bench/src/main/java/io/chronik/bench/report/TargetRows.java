@@ -25,6 +25,7 @@ public final class TargetRows {
     public static List<TargetRow> all() {
         List<TargetRow> bars = new ArrayList<>();
         ApplicationTargets.addTo(bars);
+        VolumeTargets.addTo(bars);
         for (int recordBytes : new int[] {1024, 100}) {
             for (int partitions : new int[] {1, 12}) {
                 for (int batchKib : new int[] {16, 64}) produce(bars, recordBytes, batchKib, partitions);

@@ -42,8 +42,8 @@ public final class Application implements AutoCloseable {
     }
 
     /// Runs the load until the JIT compilers of the brokers and the clients are idle. Returns how many seconds of
-    /// load that took.
-    public int warmUp(WarmUpLimits limits) {
+    /// load that took. `afterEach` runs after each of them.
+    public int warmUp(WarmUpLimits limits, Runnable afterEach) {
         groups.forEach(group -> group.member.awaitAssignment());
         List<Long> jvms = new ArrayList<>(target.pids());
         jvms.add(ProcessHandle.current().pid());
@@ -51,6 +51,7 @@ public final class Application implements AutoCloseable {
         for (int idleSeconds = 0; idleSeconds < limits.idleSeconds() && seconds < limits.maxSeconds(); seconds++) {
             double before = compilerCpuSeconds(jvms);
             runWhile(forSeconds(1));
+            afterEach.run();
             boolean idle = compilerCpuSeconds(jvms) - before <= IDLE_COMPILERS * jvms.size();
             idleSeconds = idle ? idleSeconds + 1 : 0;
         }
@@ -65,6 +66,11 @@ public final class Application implements AutoCloseable {
 
     /// The time ends with the last consumed record, so the throughput is that of the slowest group.
     public Measured measureWhile(BooleanSupplier running) {
+        return measureWhile(running, () -> {});
+    }
+
+    /// The same, but the time ends after `last`.
+    public Measured measureWhile(BooleanSupplier running, Runnable last) {
         latenciesNs.reset();
         var _ = producer.takeAckLatenciesNs();
         long sentBefore = producer.sent();
@@ -73,6 +79,7 @@ public final class Application implements AutoCloseable {
         long beginNs = System.nanoTime();
 
         runWhile(running);
+        last.run();
 
         double seconds = (System.nanoTime() - beginNs) / 1e9;
         CpuSeconds cpu = target.cpu().minus(cpuBefore);
