@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,8 @@ public final class NodeMetrics implements MetricRegistry {
         }
     }
 
-    public void watch(LogStore store) {
+    public void watch(LogStore store, Path directory) {
+        register(DeviceMetrics.of(directory)::collect);
         register(families -> MemoryMetrics.collect(families, store.tailUsage()));
     }
 

@@ -86,7 +86,7 @@ public record NodeResources(
                 Runtime.getRuntime().maxMemory(),
                 config.settings().set());
         context.metrics().watch(memory);
-        context.metrics().watch(store);
+        context.metrics().watch(store, config.storage().directory());
         // Not logged earlier, so that a start that is rejected prints only the reason.
         node.http()
                 .address()
