@@ -95,6 +95,8 @@ class DisasterRecoveryTest {
         awaitEnd("recreated", 2);
         awaitEnd("expired", 2);
         assertThat(values(standby, "both")).containsExactly("local");
+        assertThat(atStandby.run("sql FROM\trecreated,expired").err())
+                .contains("a link copies each partition by itself");
     }
 
     @Test
