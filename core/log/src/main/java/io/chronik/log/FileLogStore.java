@@ -131,7 +131,8 @@ public final class FileLogStore implements LogStore {
                                         Thread.ofPlatform()
                                                 .name("log-sync-", 0)
                                                 .daemon()
-                                                .factory()))),
+                                                .factory())),
+                        System::nanoTime),
                 listener);
         removeDeleted(partitions);
     }
@@ -366,6 +367,11 @@ public final class FileLogStore implements LogStore {
     @Override
     public void useNewestFormats() {
         services.journal().useSectors();
+    }
+
+    @Override
+    public void allowOverlappedCommits() {
+        services.journal().allowOverlap();
     }
 
     int openFileCount() {

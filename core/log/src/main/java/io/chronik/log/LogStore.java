@@ -70,6 +70,9 @@ public interface LogStore extends AutoCloseable {
     /// Allows formats that earlier releases cannot read. Call it once the cluster can no longer be rolled back.
     void useNewestFormats();
 
+    /// The same for the journal format that lets group commits overlap, which is newer still.
+    default void allowOverlappedCommits() {}
+
     /// Call after all logs are closed. Writes the clean-shutdown marker and unlocks the directory.
     @Override
     void close();

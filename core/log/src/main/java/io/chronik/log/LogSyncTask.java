@@ -27,7 +27,7 @@ record LogSyncTask(
     /// A task for everything in `state` from `syncedEndOffset` on.
     static LogSyncTask of(LogContext context, LogState state, long syncedEndOffset, DurableMark mark) {
         List<Segment> dirty = syncedEndOffset < state.endOffset() ? from(syncedEndOffset, state) : List.of();
-        long bytes = Math.max(0, state.writtenBytes() - mark.reached().writtenBytes());
+        long bytes = Math.max(0, state.writtenBytes() - mark.begun().writtenBytes());
         return new LogSyncTask(dirty, context, mark, state.reached(), state.endOffset(), bytes);
     }
 
@@ -85,7 +85,7 @@ record LogSyncTask(
 
     @Override
     public Optional<JournalPart> journalPart() {
-        DurableMark.Position from = mark.reached();
+        DurableMark.Position from = mark.begun();
         boolean current = end.generation() == mark.generation() && from.generation() == end.generation();
         if (segments.isEmpty() || !current || from.segmentBase() != end.segmentBase()) return Optional.empty();
         Segment last = segments.getLast();
@@ -96,8 +96,13 @@ record LogSyncTask(
     }
 
     @Override
+    public void onJournalWriteBegun() {
+        mark.onWriteBegun(end);
+    }
+
+    @Override
     public void onJournaled() {
-        mark.advance(end);
+        if (bytes > 0) mark.advance(end);
     }
 
     @Override

@@ -32,6 +32,7 @@ public final class SimulatedDisk implements Disk {
     private final List<NameChange> nameChanges = new ArrayList<>();
     private final Set<Path> replaced = new HashSet<>();
     private final Set<Path> locks = new HashSet<>();
+    private volatile boolean isShared;
     private final Thread owner = Thread.currentThread();
     private volatile @Nullable String otherThread;
     private Faults faults = Faults.NONE;
@@ -571,9 +572,14 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
+    /// For a test whose threads take turns.
+    public void share() {
+        isShared = true;
+    }
+
     /// A background thread would swallow the error, so the owner's next operation fails too.
     private void before(Operation operation, Path path) throws IOException {
-        if (!Thread.currentThread().equals(owner))
+        if (!isShared && !Thread.currentThread().equals(owner))
             otherThread = Thread.currentThread().getName();
         if (otherThread != null)
             throw new AssertionError("a simulated disk was also used by the thread " + otherThread);

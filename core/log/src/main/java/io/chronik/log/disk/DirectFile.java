@@ -4,11 +4,12 @@ import io.chronik.log.disk.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A file that is written with direct I/O, and falls back to buffered I/O after the first failed write. Some file
-/// systems accept `O_DIRECT` on open but reject the writes, or need a larger alignment. Not thread-safe.
+/// systems accept `O_DIRECT` on open but reject the writes, or need a larger alignment. Thread-safe.
 final class DirectFile implements DiskFile {
     private static final Logger LOG = LoggerFactory.getLogger(DirectFile.class);
 
@@ -17,10 +18,18 @@ final class DirectFile implements DiskFile {
     }
 
     private final Opener cached;
-    private DiskFile file;
-    private boolean direct = true;
+
+    /// Stays open after a failure, because another thread may be writing to it.
+    private final DiskFile direct;
+
+    private volatile DiskFile file;
+    private volatile boolean isDirect = true;
+
+    /// Linux reports a failed write-back to only one fsync. Guarded by the monitor.
+    private @Nullable IOException syncFailure;
 
     DirectFile(DiskFile direct, Opener cached) {
+        this.direct = direct;
         this.file = direct;
         this.cached = cached;
     }
@@ -28,24 +37,30 @@ final class DirectFile implements DiskFile {
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
         int begin = source.position();
-        try {
-            file.write(source, position);
-        } catch (IOException e) {
-            if (!direct) throw e;
-            fallBackToPageCache(e);
-            file.write(source.position(begin), position);
+        if (isDirect) {
+            try {
+                direct.write(source, position);
+                return;
+            } catch (IOException e) {
+                fallBackToPageCache(e);
+            }
         }
+        file.write(source.position(begin), position);
     }
 
-    private void fallBackToPageCache(IOException cause) throws IOException {
-        DiskFile next = cached.open();
+    private synchronized void fallBackToPageCache(IOException cause) throws IOException {
+        if (!isDirect) return;
+        file = cached.open();
+        isDirect = false;
         LOG.atInfo()
                 .addKeyValue("file", path())
                 .addKeyValue("cause", cause.getMessage())
                 .log("direct I/O failed for this file; writing it through the page cache");
-        file.close();
-        file = next;
-        direct = false;
+    }
+
+    @Override
+    public boolean isDirect() {
+        return isDirect;
     }
 
     @Override
@@ -75,11 +90,24 @@ final class DirectFile implements DiskFile {
 
     @Override
     public void sync() throws IOException {
-        file.sync();
+        if (isDirect) direct.sync();
+        else syncCached();
+    }
+
+    private synchronized void syncCached() throws IOException {
+        if (syncFailure != null) throw new IOException("an earlier fsync failed", syncFailure);
+        try {
+            file.sync();
+        } catch (IOException e) {
+            syncFailure = e;
+            throw e;
+        }
     }
 
     @Override
     public void close() throws IOException {
-        file.close();
+        try (direct) {
+            if (!isDirect) file.close();
+        }
     }
 }

@@ -141,6 +141,11 @@ public interface Disk {
             return PAGE_BYTES;
         }
 
+        /// Whether writes bypass the page cache.
+        default boolean isDirect() {
+            return false;
+        }
+
         void truncate(long sizeBytes) throws IOException;
 
         /// Makes the content and size durable (fdatasync). After one failure nothing may be assumed about

@@ -32,8 +32,7 @@ public final class AdaptiveSync implements SyncStrategy {
 
     @Override
     public void sync(List<SyncTask> tasks) throws IOException {
-        long bytes = 0;
-        for (SyncTask task : tasks) bytes += task.bytes();
+        long bytes = SyncTask.bytesOf(tasks);
         boolean together = policy.together(tasks.size()) && fileSystem().isPresent();
         long beginNs = System.nanoTime();
         if (together) {

@@ -6,6 +6,7 @@ import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.TailWriter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +43,14 @@ import org.slf4j.LoggerFactory;
 ///   truncated or replaced file would bring old bytes back. A log must therefore call [#forget] before it
 ///   truncates, replaces or closes its files. That fsyncs the covered files and writes a *reset*: an empty record
 ///   after which nothing older is replayed.
+/// - Overlapped writes have ended before the halves switch and before any other record is written.
 /// - A failed write or fsync sets the directory's shared `failure`, and no group commit is journaled after that.
 ///
 /// ## Threads
 ///
 /// The monitor guards all state. The syncer thread holds it while it writes a record, and a partition's lane holds
-/// it during [#forget]. The background thread fsyncs the inactive half's files without it; while `syncing` is set,
+/// it during [#forget]. An overlapped write does not hold it. The background thread fsyncs the inactive half's files
+/// without it; while `syncing` is set,
 /// nobody changes that half.
 public final class CommitJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitJournal.class);
@@ -83,7 +87,7 @@ public final class CommitJournal implements AutoCloseable {
     private State state = State.NOT_CREATED;
     private Size size = Size.INITIAL;
     private int halfBytes;
-    private @Nullable DiskFile file;
+    private volatile @Nullable DiskFile file;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
     /// The index of the half that is being written.
@@ -96,6 +100,12 @@ public final class CommitJournal implements AutoCloseable {
     private boolean syncing;
 
     private volatile JournalRecord.Format format = JournalRecord.Format.PAGES;
+    private volatile boolean allowsOverlap;
+    private final JournalWrites writes;
+
+    /// How many threads wait for the overlapped writes to end.
+    private int awaitingCount;
+
     private long session;
     private long nextSequence;
     private long resets;
@@ -132,6 +142,7 @@ public final class CommitJournal implements AutoCloseable {
         this.disk = disk;
         this.dataDir = dataDir;
         this.space = new JournalSpace(disk, path());
+        this.writes = new JournalWrites(disk, path());
         this.halfBytes = options.journalHalfBytes();
         this.maxSegments = Math.max(1_000, options.maxOpenFiles() / 2);
         this.background = background;
@@ -163,6 +174,11 @@ public final class CommitJournal implements AutoCloseable {
     /// this only when a rollback is no longer possible.
     public void useSectors() {
         format = JournalRecord.Format.SECTORS;
+    }
+
+    /// From now on, a record may be written before its predecessor is durable. The same condition applies.
+    public void allowOverlap() {
+        allowsOverlap = true;
     }
 
     private Path path() {
@@ -207,9 +223,7 @@ public final class CommitJournal implements AutoCloseable {
 
     /// Journals the tasks that can be journaled and returns the others, which the caller must fsync.
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
-        long bytes = 0;
-        for (SyncTask task : tasks) bytes += task.bytes();
-        long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), bytes);
+        long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), SyncTask.bytesOf(tasks));
         if (recordBytes > MAX_RECORD_BYTES || tasks.size() > maxSegments || !makeRoom((int) recordBytes, tasks))
             return tasks;
         // Allocated here rather than in open(), where it would delay a restart after a crash.
@@ -241,13 +255,16 @@ public final class CommitJournal implements AutoCloseable {
     /// the journal cannot take the record.
     private boolean makeRoom(int recordBytes, List<SyncTask> tasks) throws IOException {
         JournalHalf half = halves[active];
-        boolean full = half.usedBytes + recordBytes > halfBytes || !half.canCover(tasks, maxSegments);
-        if (full && state == State.READY) {
+        if (isFull(recordBytes, tasks) && state == State.READY) {
             if (half.usedBytes > halfBytes / 2 && half.unsynced().size() > MANY_SEGMENTS) grow();
             awaitSyncing();
             if (state == State.READY && half == halves[active]) switchHalves();
         }
         return state == State.READY && recordBytes <= halfBytes;
+    }
+
+    private boolean isFull(int recordBytes, List<SyncTask> tasks) {
+        return halves[active].usedBytes + recordBytes > halfBytes || !halves[active].canCover(tasks, maxSegments);
     }
 
     /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
@@ -266,13 +283,69 @@ public final class CommitJournal implements AutoCloseable {
     }
 
     private void writeRecord(List<JournalPart> parts) throws IOException {
+        fill(buffer, format, parts);
+        place(buffer).run();
+    }
+
+    private void fill(ByteBuffer target, JournalRecord.Format as, List<JournalPart> parts) throws IOException {
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
-        JournalRecord.begin(buffer, format, session, nextSequence, neededFrom(), parts.size());
-        for (JournalPart part : parts) JournalRecord.add(buffer, part);
-        for (JournalPart part : parts) part.segment().file().read(part.from(), part.to(), buffer);
-        writeBuffer();
-        for (JournalPart part : parts) part.mark().onJournaled(resets);
+        JournalRecord.begin(
+                target, as, session, nextSequence, neededFrom(), writes.unfinishedBefore(nextSequence), parts.size());
+        for (JournalPart part : parts) JournalRecord.add(target, part);
+        for (JournalPart part : parts) {
+            part.segment().file().read(part.from(), part.to(), target);
+            part.mark().onJournaled(resets);
+        }
+    }
+
+    /// Whether [#begin] can succeed. Of two fsyncs of one descriptor, only one learns of a failed write-back, so that
+    /// needs direct I/O.
+    boolean canOverlap() {
+        DiskFile open = file;
+        return allowsOverlap && open != null && open.isDirect();
+    }
+
+    /// Like [#sync], but leaves the write to the caller, who may begin further ones meanwhile. Empty if a task cannot
+    /// be journaled, or the record is large or does not fit.
+    synchronized Optional<SyncStrategy.Write> begin(List<SyncTask> tasks) throws IOException {
+        long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), SyncTask.bytesOf(tasks));
+        if (state != State.READY
+                || awaitingCount > 0
+                || !writes.canTake(nextSequence, recordBytes)
+                || isFull((int) recordBytes, tasks)) return Optional.empty();
+        List<JournalPart> parts = new ArrayList<>(tasks.size());
+        for (SyncTask task : tasks) {
+            JournalPart part = task.journalPart().orElse(null);
+            if (part == null || !keepOpen(part)) return Optional.empty();
+            parts.add(part);
+        }
+        long sequence = nextSequence;
+        ByteBuffer target = writes.bufferFor(sequence);
+        try {
+            fill(target, JournalRecord.Format.OVERLAPPED, parts);
+        } catch (IOException | RuntimeException e) {
+            failure.compareAndSet(null, e);
+            throw e;
+        }
+        SyncStrategy.Write write = place(target);
+        writes.onBegun(sequence);
+        tasks.forEach(SyncTask::onJournalWriteBegun);
+        return Optional.of(() -> {
+            try {
+                write.run();
+            } catch (IOException | RuntimeException | Error e) {
+                failure.compareAndSet(null, e);
+                onEnded(sequence);
+                throw e;
+            }
+            onEnded(sequence);
+        });
+    }
+
+    private synchronized void onEnded(long sequence) {
+        writes.onEnded(sequence);
+        notifyAll();
     }
 
     private long neededFrom() {
@@ -280,17 +353,19 @@ public final class CommitJournal implements AutoCloseable {
         return earlier.unsynced().isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
     }
 
-    private void writeBuffer() throws IOException {
+    /// Gives the record in `filled` the next sequence number's place, and returns its write.
+    private SyncStrategy.Write place(ByteBuffer filled) throws IOException {
         DiskFile open = file;
         if (open == null) throw new IOException("the commit journal is closed");
         JournalHalf half = halves[active];
         long position = (long) active * halfBytes + half.usedBytes;
-        JournalRecord.finish(buffer, open.alignmentBytes(), position);
-        int recordBytes = buffer.limit();
-        open.write(buffer, position);
-        open.sync();
-        half.usedBytes += recordBytes;
+        JournalRecord.finish(filled, open.alignmentBytes(), position);
+        half.usedBytes += filled.limit();
         nextSequence++;
+        return () -> {
+            open.write(filled, position);
+            open.sync();
+        };
     }
 
     // ---- Halves ----
@@ -298,6 +373,7 @@ public final class CommitJournal implements AutoCloseable {
     private void switchWhenOld(long sinceTurn) {
         background.after(MAX_AGE_MS, () -> {
             synchronized (this) {
+                if (turn == sinceTurn) await(writes::areInProgress);
                 if (turn != sinceTurn || state != State.READY) return;
                 if (syncing) switchWhenOld(sinceTurn);
                 else switchHalves();
@@ -363,13 +439,21 @@ public final class CommitJournal implements AutoCloseable {
         }
     }
 
-    private void awaitSyncing() throws IOException {
+    /// Releases the monitor meanwhile. No overlapped write begins, so that those in progress come to an end.
+    private void await(BooleanSupplier isBusy) {
+        awaitingCount++;
         try {
-            while (syncing) wait();
+            while (isBusy.getAsBoolean()) wait();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new UncheckedIOException(new IOException("interrupted", e));
+        } finally {
+            awaitingCount--;
         }
+    }
+
+    private void awaitSyncing() throws IOException {
+        await(() -> syncing || writes.areInProgress());
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
     }
@@ -396,8 +480,8 @@ public final class CommitJournal implements AutoCloseable {
         if (halves[active].usedBytes + JournalRecord.PAGE_BYTES > halfBytes) turn();
         halves[active].neededFrom = nextSequence;
         try {
-            JournalRecord.begin(buffer, format, session, nextSequence, nextSequence, 0);
-            writeBuffer();
+            JournalRecord.begin(buffer, format, session, nextSequence, nextSequence, 0, 0);
+            place(buffer).run();
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);
             throw e;

@@ -26,8 +26,7 @@ final class Completions implements AutoCloseable {
         this.helpers = Executors.newFixedThreadPool(Math.max(1, threads - 1), threadFactory);
     }
 
-    /// Passes each task to the client at the same index. Returns when all have been notified, so no client is asked for
-    /// its next task before that.
+    /// Passes each task to the client at the same index. Returns when all have been notified.
     void complete(List<DiskSyncer.Client> clients, List<SyncTask> tasks) {
         int slices = Math.clamp(clients.size() / MIN_SLICE, 1, threads);
         CompletableFuture<?>[] helped = new CompletableFuture<?>[slices - 1];

@@ -11,6 +11,9 @@ public final class DurableMark {
 
     private volatile Position reached;
 
+    /// At or beyond `reached`: how far the log will be durable when the journal writes in progress have ended.
+    private volatile Position begun;
+
     /// The log's current truncation generation. A position from an earlier generation is invalid.
     private volatile long generation;
 
@@ -29,12 +32,22 @@ public final class DurableMark {
 
     public DurableMark(Position recovered) {
         reached = recovered;
+        begun = recovered;
         generation = recovered.generation;
     }
 
     /// Everything up to `further` is durable. An older position is ignored.
     public synchronized void advance(Position further) {
         if (further.writtenBytes >= reached.writtenBytes) reached = further;
+        onWriteBegun(further);
+    }
+
+    public synchronized void onWriteBegun(Position further) {
+        if (further.writtenBytes >= begun.writtenBytes) begun = further;
+    }
+
+    public Position begun() {
+        return begun;
     }
 
     public Position reached() {

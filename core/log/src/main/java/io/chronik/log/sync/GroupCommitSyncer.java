@@ -14,13 +14,13 @@ import org.slf4j.LoggerFactory;
 
 /// The group commit loop of one data directory (`docs/design/log.md`). One thread takes all waiting clients,
 /// makes their tasks durable through a [SyncStrategy], and notifies them. Clients that request a sync
-/// meanwhile form the next group.
+/// meanwhile form the next group. On a slow disk, that one can begin before its predecessor has ended.
 ///
 /// ## Invariants
 ///
 /// - No request is lost. A client is removed from `waiting` *before* its task is taken, so an append is either part
 ///   of that task or queues the client again.
-/// - `onSynced` is called only after the whole group is durable.
+/// - `onSynced` is called only after the whole group and all earlier ones are durable, and in their order.
 /// - The requests that a thread makes in one [batch][Wakeups#batch] join the same group, so a Produce request waits
 ///   for one group commit.
 /// - The first failure ends the loop, and neither that group nor a later one is reported as durable. An fsync is
@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /// ## Threads
 ///
 /// [#requestSync] is called on the partitions' lanes. It takes the lock of `waiting` once per batch, and nobody holds
-/// that lock during I/O. Everything else runs on the syncer thread, or on the helpers of [Completions].
+/// that lock during I/O. Everything else runs on the syncer thread, or on the helpers of [Completions] and
+/// [OverlappedCommits].
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
@@ -42,6 +43,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     private final SyncStrategy strategy;
     private final Completions completions;
+    private final OverlappedCommits overlapped;
     private final Listener listener;
     private final Thread thread;
     private final ThreadLocal<Requests> requests = ThreadLocal.withInitial(Requests::new);
@@ -57,6 +59,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
     public GroupCommitSyncer(SyncStrategy strategy, int cores, ThreadFactory threadFactory, Listener listener) {
         this.strategy = strategy;
         this.completions = new Completions(cores, threadFactory);
+        this.overlapped = new OverlappedCommits(threadFactory, listener::onGroupCommitBegun, this::fail);
         this.listener = listener;
         this.thread = threadFactory.newThread(this::run);
         thread.start();
@@ -89,12 +92,16 @@ public final class GroupCommitSyncer implements DiskSyncer {
     }
 
     private void run() {
-        while (!failed) {
-            boolean last = closing; // Read first, so that the requests from before the close are taken.
-            List<Client> clients = takeWaiting();
-            if (!clients.isEmpty()) commit(clients);
-            else if (last) return;
-            else LockSupport.park(this);
+        try {
+            while (!failed && overlapped.awaitFewerThan(strategy.overlap())) {
+                boolean last = closing; // Read first, so that the requests from before the close are taken.
+                List<Client> clients = takeWaiting();
+                if (!clients.isEmpty()) commit(clients);
+                else if (last) return;
+                else LockSupport.park(this);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            fail(e);
         }
     }
 
@@ -109,24 +116,34 @@ public final class GroupCommitSyncer implements DiskSyncer {
         }
     }
 
-    private void commit(List<Client> clients) {
-        try {
-            long beginNs = System.nanoTime();
+    private void commit(List<Client> clients) throws IOException {
+        long beginNs = System.nanoTime();
+        List<SyncTask> tasks = new ArrayList<>(clients.size());
+        for (Client client : clients) tasks.add(client.syncTask());
+        SyncStrategy.Write write = strategy.begin(tasks).orElse(null);
+        if (write != null) {
+            overlapped.begin(beginNs, write, () -> {
+                tasks.forEach(SyncTask::onJournaled);
+                end(clients, tasks, beginNs);
+            });
+        } else if (overlapped.awaitFewerThan(1)) {
             listener.onGroupCommitBegun(beginNs);
-            List<SyncTask> tasks = new ArrayList<>(clients.size());
-            long bytes = 0;
-            for (Client client : clients) {
-                SyncTask task = client.syncTask();
-                tasks.add(task);
-                bytes += task.bytes();
-            }
             strategy.sync(tasks);
-            completions.complete(clients, tasks);
-            listener.onGroupCommit(clients.size(), bytes, System.nanoTime() - beginNs);
-            if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
-        } catch (IOException | RuntimeException | Error e) {
-            fail(e);
+            end(clients, tasks, beginNs);
+            pause(strategy.gatherNs());
         }
+        if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
+    }
+
+    private void pause(long durationNs) {
+        if (durationNs == 0) return;
+        long endNs = System.nanoTime() + durationNs;
+        for (long leftNs = durationNs; leftNs > 0; leftNs = endNs - System.nanoTime()) LockSupport.parkNanos(this, leftNs);
+    }
+
+    private void end(List<Client> clients, List<SyncTask> tasks, long beginNs) {
+        completions.complete(clients, tasks);
+        listener.onGroupCommit(clients.size(), SyncTask.bytesOf(tasks), System.nanoTime() - beginNs);
     }
 
     private void fail(Throwable cause) {
@@ -145,6 +162,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        overlapped.close();
         completions.close();
         strategy.close();
     }

@@ -12,14 +12,16 @@ import org.apache.kafka.common.Uuid;
 ///
 ///     magic 8 | session 8 | sequence 8 | bytes 4 | parts 4 | crc32c 4    the checksum is of all the other bytes
 ///     needed from 8
+///     unfinished 4                                                       only in the format OVERLAPPED
 ///     topic id 16 | partition 4 | segment 8 | position 4 | bytes 4       for each part
 ///     the parts' bytes, one after the other
 ///
 /// `session` is a random number per process. `sequence` grows by one with each record, also across restarts.
 /// `needed from` is the first record that still had to be replayed when this one was written: the files of all
 /// earlier records are fsynced, and may have been truncated since. A record without parts is a reset, and its
-/// `needed from` is its own sequence number.
-record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes, List<Entry> entries) {
+/// `needed from` is its own sequence number. `unfinished` is the number of records directly before this one that were
+/// not known to be durable when it was written.
+record JournalRecord(long session, long sequence, long neededFrom, int unfinished, int sizeBytes, List<Entry> entries) {
     static final int PAGE_BYTES = Disk.PAGE_BYTES;
     private static final int HEADER_BYTES = 44;
     private static final int SIZE_AT = 24;
@@ -29,13 +31,15 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     private static final int ENTRY_BYTES = 36;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
-    /// The versions of the format, which the magic tells apart. A journal may hold records of both.
+    /// The versions of the format, which the magic tells apart. A journal may hold records of all.
     enum Format {
         /// "chronJr2": a record is whole pages.
         PAGES(0x6368_726f_6e4a_7232L, PAGE_BYTES),
         /// "chronJr3": a record is whole sectors. Its checksum also covers its position in the journal, so that a
         /// copy of a record in a user's data is not taken for one.
-        SECTORS(0x6368_726f_6e4a_7233L, Disk.SECTOR_BYTES);
+        SECTORS(0x6368_726f_6e4a_7233L, Disk.SECTOR_BYTES),
+        /// "chronJr4": the same, with `unfinished`.
+        OVERLAPPED(0x6368_726f_6e4a_7234L, Disk.SECTOR_BYTES);
 
         private final long magic;
         private final int alignmentBytes;
@@ -46,7 +50,11 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
         }
 
         private static Format of(long magic) {
-            return magic == PAGES.magic ? PAGES : SECTORS;
+            return magic == PAGES.magic ? PAGES : magic == OVERLAPPED.magic ? OVERLAPPED : SECTORS;
+        }
+
+        private int headerBytes() {
+            return this == OVERLAPPED ? HEADER_BYTES + Integer.BYTES : HEADER_BYTES;
         }
     }
 
@@ -64,12 +72,14 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
 
     /// The most that a record with `parts` parts and `bytes` bytes of data takes, in any format.
     static long maxSizeBytes(int parts, long bytes) {
-        return Math.ceilDiv(HEADER_BYTES + (long) parts * ENTRY_BYTES + bytes, PAGE_BYTES) * PAGE_BYTES;
+        return Math.ceilDiv(Format.OVERLAPPED.headerBytes() + (long) parts * ENTRY_BYTES + bytes, PAGE_BYTES)
+                * PAGE_BYTES;
     }
 
     /// Starts a record in `buffer`, discarding its content. The caller then calls [#add] for each part, appends the
     /// parts' bytes in the same order, and calls [#finish].
-    static void begin(ByteBuffer buffer, Format format, long session, long sequence, long neededFrom, int parts) {
+    static void begin(
+            ByteBuffer buffer, Format format, long session, long sequence, long neededFrom, int unfinished, int parts) {
         buffer.clear();
         buffer.putLong(format.magic)
                 .putLong(session)
@@ -78,6 +88,7 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
                 .putInt(parts);
         buffer.putLong(NEEDED_FROM_AT, neededFrom);
         buffer.position(HEADER_BYTES);
+        if (format == Format.OVERLAPPED) buffer.putInt(unfinished);
     }
 
     static void add(ByteBuffer buffer, JournalPart part) {
@@ -122,12 +133,14 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     static Optional<JournalRecord> parseUnchecked(ByteBuffer buffer) {
         int size = buffer.limit();
         int parts = buffer.getInt(PARTS_AT);
-        if (parts < 0 || HEADER_BYTES + (long) parts * ENTRY_BYTES > size) return Optional.empty();
+        Format format = Format.of(buffer.getLong(0));
+        int headerBytes = format.headerBytes();
+        if (parts < 0 || headerBytes + (long) parts * ENTRY_BYTES > size) return Optional.empty();
 
         List<Entry> entries = new ArrayList<>(parts);
-        int dataAt = HEADER_BYTES + parts * ENTRY_BYTES;
+        int dataAt = headerBytes + parts * ENTRY_BYTES;
         for (int i = 0; i < parts; i++) {
-            int at = HEADER_BYTES + i * ENTRY_BYTES;
+            int at = headerBytes + i * ENTRY_BYTES;
             Uuid topicId = new Uuid(buffer.getLong(at), buffer.getLong(at + 8));
             int bytes = buffer.getInt(at + 32);
             if (bytes < 0 || bytes > size - dataAt) break;
@@ -136,13 +149,18 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
             dataAt += bytes;
         }
         return Optional.of(new JournalRecord(
-                buffer.getLong(8), buffer.getLong(16), buffer.getLong(NEEDED_FROM_AT), size, entries));
+                buffer.getLong(8),
+                buffer.getLong(16),
+                buffer.getLong(NEEDED_FROM_AT),
+                format == Format.OVERLAPPED ? buffer.getInt(HEADER_BYTES) : 0,
+                size,
+                entries));
     }
 
     private static int checksum(ByteBuffer buffer, int size, long position) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.slice(0, CRC_AT));
         crc.update(buffer.slice(CRC_AT + 4, size - CRC_AT - 4));
-        return (int) (crc.getValue() ^ (buffer.getLong(0) == Format.SECTORS.magic ? position : 0));
+        return (int) (crc.getValue() ^ (buffer.getLong(0) == Format.PAGES.magic ? 0 : position));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +70,7 @@ public final class JournalReplay {
         try (DiskFile journal = disk.open(path, false)) {
             JournalReplay replay = new JournalReplay(disk, journal, syncs);
             List<Found> records = replay.records();
-            List<Found> needed = needed(records);
-            replay.replay(needed, partitions);
-            if (missingCount(needed) > 0) replay.recordGaps(needed, partitions);
+            if (!records.isEmpty()) replay.run(records, partitions);
             return lastSequence(records);
         }
     }
@@ -186,39 +185,37 @@ public final class JournalReplay {
         return (int) (at - windowAt);
     }
 
-    /// The records that the newest one declares necessary. Any others are left from an earlier pass over the half,
-    /// and the reset that invalidated them may already be overwritten.
-    private static List<Found> needed(List<Found> records) {
-        if (records.isEmpty()) return records;
+    /// Replays the records that the newest one declares necessary. Any others are left from an earlier pass over the
+    /// half, and the reset that invalidated them may already be overwritten.
+    private void run(List<Found> records, Path partitions) throws IOException {
         JournalRecord newest = records.getLast().record;
-        List<Found> needed =
-                records.stream().filter(found -> newest.needs(found.record)).toList();
-        long missing = missingCount(needed);
-        if (missing > 0) {
-            LOG.atError()
-                    .addKeyValue("missing", missing)
-                    .addKeyValue("from", newest.neededFrom())
-                    .addKeyValue("to", newest.sequence())
-                    .log("commit journal damaged: the records of the missing group commits may be lost");
-        }
-        return needed;
+        long endSequence = endSequence(records);
+        Predicate<Found> isNeeded = found -> newest.needs(found.record) && found.record.sequence() < endSequence;
+        List<Found> needed = records.stream().filter(isNeeded).toList();
+        replay(needed, partitions);
+        long missing = endSequence - newest.neededFrom() - needed.size();
+        if (missing <= 0) return;
+        LOG.atError()
+                .addKeyValue("missing", missing)
+                .addKeyValue("from", newest.neededFrom())
+                .addKeyValue("to", endSequence - 1)
+                .log("commit journal damaged: the records of the missing group commits may be lost");
+        recordGaps(needed, corrupt.stream().filter(isNeeded).toList(), partitions);
     }
 
-    private static long missingCount(List<Found> needed) {
-        if (needed.isEmpty()) return 0;
-        JournalRecord newest = needed.getLast().record;
-        return newest.sequence() - newest.neededFrom() + 1 - needed.size();
+    /// The first record that the crash has torn. Neither it nor a later one was acknowledged. Any earlier record was
+    /// durable, so a missing one is damage.
+    private static long endSequence(List<Found> records) {
+        JournalRecord newest = records.getLast().record;
+        long sequence = newest.sequence() - newest.unfinished();
+        for (Found found : records) if (newest.needs(found.record) && found.record.sequence() == sequence) sequence++;
+        return sequence;
     }
 
-    /// A record is written only after the one before it is durable, so a missing one is not a torn write.
-    private void recordGaps(List<Found> needed, Path partitions) throws IOException {
-        JournalRecord newest = needed.getLast().record;
+    private void recordGaps(List<Found> needed, List<Found> damaged, Path partitions) throws IOException {
         Map<Path, JournalGap> gaps = new TreeMap<>();
         for (Found found : needed) addTo(gaps, found, true, partitions);
-        for (Found found : corrupt) {
-            if (newest.needs(found.record) && found.record.sequence() < newest.sequence())
-                addTo(gaps, found, false, partitions);
-        }
+        for (Found found : damaged) addTo(gaps, found, false, partitions);
         for (var gap : gaps.entrySet()) gap.getValue().write(disk, gap.getKey());
     }
 

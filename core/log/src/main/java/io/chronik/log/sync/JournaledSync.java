@@ -4,6 +4,8 @@ import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// Sends small group commits to the [CommitJournal], and everything else to a strategy that fsyncs the segment
 /// files.
@@ -11,30 +13,74 @@ public final class JournaledSync implements SyncStrategy {
     /// The journal is created only after this many small group commits, so an idle node never creates it.
     public static final int ROUNDS_BEFORE = 256;
 
+    /// The duration of a larger write says more about its size than about the disk's latency.
+    private static final int TIMED_BYTES = 128 << 10;
+
     private final CommitJournal journal;
     private final SyncStrategy files;
     private final JournalPolicy policy = new JournalPolicy();
+    private final OverlapPolicy overlap = new OverlapPolicy();
+    private final WriteOncePolicy once = new WriteOncePolicy();
+    private final LongSupplier clockNs;
     private int wanted;
 
-    public JournaledSync(CommitJournal journal, SyncStrategy files) {
+    public JournaledSync(CommitJournal journal, SyncStrategy files, LongSupplier clockNs) {
+        this.clockNs = clockNs;
         this.journal = journal;
         this.files = files;
     }
 
     @Override
-    public void sync(List<SyncTask> asked) throws IOException {
-        // A log that was appended to while its last task was being taken asks again, but that task covered it.
-        List<SyncTask> tasks = new ArrayList<>(asked.size());
-        for (SyncTask task : asked) if (task.bytes() > 0) tasks.add(task);
-        if (tasks.isEmpty()) return;
-        List<SyncTask> others = isForJournal(tasks) ? journal.sync(tasks) : tasks;
-        if (!others.isEmpty()) files.sync(others);
+    public int overlap() {
+        return journal.canOverlap() ? overlap.writes() : 1;
     }
 
-    private boolean isForJournal(List<SyncTask> tasks) {
-        long bytes = 0;
-        for (SyncTask task : tasks) bytes += task.bytes();
+    @Override
+    public long gatherNs() {
+        return once.gatherNs();
+    }
+
+    @Override
+    public Optional<Write> begin(List<SyncTask> asked) throws IOException {
+        if (overlap() == 1) return Optional.empty();
+        List<SyncTask> tasks = withBytes(asked);
+        if (tasks.isEmpty()) return Optional.of(() -> {});
+        long bytes = SyncTask.bytesOf(tasks);
+        if (once.bypassesJournal(tasks.size(), bytes)) return Optional.empty();
+        return journal.begin(tasks).map(write -> () -> {
+            long beginNs = clockNs.getAsLong();
+            write.run();
+            onWritten(tasks.size(), bytes, true, beginNs);
+        });
+    }
+
+    @Override
+    public void sync(List<SyncTask> asked) throws IOException {
+        List<SyncTask> tasks = withBytes(asked);
+        if (tasks.isEmpty()) return;
+        long bytes = SyncTask.bytesOf(tasks);
+        long beginNs = clockNs.getAsLong();
+        List<SyncTask> others = isForJournal(tasks, bytes) ? journal.sync(tasks) : tasks;
+        if (!others.isEmpty()) files.sync(others);
+        onWritten(tasks.size(), bytes, others.isEmpty(), beginNs);
+    }
+
+    /// A log that was appended to while its last task was being taken asks again, but that task covered it.
+    private static List<SyncTask> withBytes(List<SyncTask> asked) {
+        List<SyncTask> tasks = new ArrayList<>(asked.size());
+        for (SyncTask task : asked) if (task.bytes() > 0) tasks.add(task);
+        return tasks;
+    }
+
+    private void onWritten(int logs, long bytes, boolean isJournaled, long beginNs) {
+        long nowNs = clockNs.getAsLong();
+        if (isJournaled && bytes <= TIMED_BYTES) overlap.onWritten(nowNs - beginNs);
+        once.onCommit(logs, bytes, nowNs - beginNs, nowNs);
+    }
+
+    private boolean isForJournal(List<SyncTask> tasks, long bytes) {
         if (!policy.isSmall(tasks.size(), bytes, isDirect(tasks.getFirst()))) return false;
+        if (once.bypassesJournal(tasks.size(), bytes)) return false;
         wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
     }

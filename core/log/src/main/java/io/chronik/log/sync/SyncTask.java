@@ -2,6 +2,7 @@ package io.chronik.log.sync;
 
 import io.chronik.log.file.Tail;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,14 @@ public interface SyncTask {
     /// The offset (exclusive) up to which the log will be durable.
     long endOffset();
 
-    /// How many of the log's bytes are not durable yet. With none, the task needs no I/O.
+    /// How many of the log's bytes are neither durable nor in a write that has begun. With none, the task needs no I/O.
     long bytes();
+
+    static long bytesOf(List<SyncTask> tasks) {
+        long bytes = 0;
+        for (SyncTask task : tasks) bytes += task.bytes();
+        return bytes;
+    }
 
     /// The tail that may hold bytes which the file does not have yet.
     @Nullable
@@ -33,6 +40,9 @@ public interface SyncTask {
     /// The bytes that the commit journal needs to make the whole task durable. Empty if the task cannot be
     /// journaled. The journal then calls [#onJournaled()].
     Optional<JournalPart> journalPart();
+
+    /// A journal write with the part has begun, so the log's next task begins behind it.
+    void onJournalWriteBegun();
 
     /// The part is durable in the journal.
     void onJournaled();

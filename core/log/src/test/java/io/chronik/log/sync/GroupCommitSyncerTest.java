@@ -88,6 +88,9 @@ class GroupCommitSyncerTest {
         }
 
         @Override
+        public void onJournalWriteBegun() {}
+
+        @Override
         public void onJournaled() {}
 
         @Override

@@ -75,6 +75,8 @@ public record JoinedNode(
         metadata.addListener(delta -> {
             if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.OPERATIONS)
                 resources.store().useNewestFormats();
+            if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.FAULT_TOLERANCE)
+                resources.store().allowOverlappedCommits();
         });
         metadata.addListener(replicas.throttles());
         metadata.addListener(new IgnoredSettingsLog(LOG::warn));

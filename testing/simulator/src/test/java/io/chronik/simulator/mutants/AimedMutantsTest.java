@@ -85,11 +85,7 @@ class AimedMutantsTest {
                         REPAIR,
                         "anIdleLogRemembersItsDamageWhenItIsOpenedAgain"),
                 aimed(
-                        mutant(
-                                "a gap in the journal is a torn tail",
-                                "JournalReplay",
-                                "missingCount(needed) > 0",
-                                "false"),
+                        mutant("a gap in the journal is a torn tail", "JournalReplay", "missing <= 0", "true"),
                         REPAIR,
                         "aGapInTheJournalIsDamageAndNoTornTail"),
                 aimed(
@@ -314,12 +310,41 @@ class AimedMutantsTest {
                         "aRunningMemberWritesItsFilesAgain CUT"));
     }
 
+    static List<Arguments> overlappedCommits() {
+        String journal = "log.sync.OverlappedJournalTest";
+        return List.of(
+                aimed(
+                        mutant("an overtaken write is damage", "JournalReplay", " - newest.unfinished()", ""),
+                        journal,
+                        "aWriteThatHasOvertakenALostOneIsATornTail"),
+                aimed(
+                        mutant(
+                                "any missing record is torn",
+                                "JournalReplay",
+                                "newest.sequence() - newest.unfinished()",
+                                "newest.neededFrom()"),
+                        journal,
+                        "aRecordThatWasDurableBeforeTheNewestBeganIsStillDamage"),
+                aimed(
+                        mutant(
+                                "a reset overtakes a write",
+                                "CommitJournal",
+                                "syncing || writes.areInProgress()",
+                                "syncing"),
+                        journal,
+                        "aTruncationWaitsForTheWritesInProgressAndLetsNoneBegin"),
+                aimed(
+                        mutant("a commit ends before its write", "OverlappedCommits", " && oldest.isWritten", ""),
+                        "log.sync.OverlappedCommitsTest",
+                        "aCommitEndsOnlyAfterAllEarlierOnes"));
+    }
+
     private static Arguments aimed(Mutant mutant, String testClass, String method) {
         return Arguments.of(mutant, "io.chronik." + testClass, method);
     }
 
     @ParameterizedTest
-    @MethodSource({"repairs", "logStarts", "elections", "metadata"})
+    @MethodSource({"repairs", "logStarts", "elections", "metadata", "overlappedCommits"})
     void isFoundByItsTest(Mutant mutant, String testClass, String method, @TempDir Path directory)
             throws ReflectiveOperationException {
         assertThat(MutantCode.of(mutant).fails(testClass, method, directory)).isTrue();

@@ -1,0 +1,52 @@
+package io.chronik.log.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class WriteOncePolicyTest {
+    private static final int LOGS = 16;
+    private static final int BYTES = 640 << 10;
+
+    private final WriteOncePolicy policy = new WriteOncePolicy();
+    private long nowNs;
+
+    /// Commits for five minutes, and returns the share of that time in which they bypassed the journal.
+    private double run(int commitBytes, double journaledMs, double onceMs, double idleMs) {
+        long beginNs = nowNs;
+        long onceNs = 0;
+        while (nowNs - beginNs < 300e9) {
+            boolean isOnce = policy.bypassesJournal(LOGS, commitBytes);
+            long durationNs = (long) ((isOnce ? onceMs : journaledMs) * 1e6);
+            long cycleNs = durationNs + (long) (idleMs * 1e6);
+            nowNs += cycleNs;
+            if (isOnce) onceNs += cycleNs;
+            policy.onCommit(LOGS, commitBytes, durationNs, nowNs);
+        }
+        return (double) onceNs / (nowNs - beginNs);
+    }
+
+    @Test
+    void aDiskThatLimitsBandwidthIsWrittenOnce() {
+        assertThat(run(BYTES, 10, 5.5, 0)).isGreaterThan(0.97);
+    }
+
+    @Test
+    void aDiskThatLimitsIopsKeepsTheJournal() {
+        assertThat(run(BYTES, 12, 38, 0)).isStrictlyBetween(0.0, 0.04);
+    }
+
+    @Test
+    void nothingIsTriedOnAFastDiskOrAnIdleOneOrWithSmallCommits() {
+        assertThat(run(BYTES, 0.6, 0.4, 0)).isZero();
+        assertThat(run(BYTES, 5, 3, 50)).isZero();
+        assertThat(run(LOGS << 10, 10, 5, 0)).isZero();
+    }
+
+    @Test
+    void theJournalReturnsWhenTheLoadFalls() {
+        var _ = run(BYTES, 10, 5.5, 0);
+
+        assertThat(run(BYTES, 2, 5.5, 50)).isLessThan(0.01);
+    }
+}
