@@ -9,6 +9,7 @@ import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
@@ -99,6 +100,7 @@ public final class SimulatedLogs {
                 true,
                 journal,
                 tails(options.tails()),
+                ReadPacer.none(),
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);

@@ -9,6 +9,7 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
@@ -70,6 +71,7 @@ public final class TestLogs {
                 new CommitJournal(
                         disk, dataDir, options, journalBackground, () -> ++sessions, failure, syncFailures::add),
                 new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, syncFailures::add),
+                ReadPacer.none(),
                 failure,
                 syncFailures::add);
     }

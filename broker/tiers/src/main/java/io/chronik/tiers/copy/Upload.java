@@ -187,6 +187,7 @@ final class Upload {
         while (builder.endOffset() < limitOffset) {
             int roomBytes = sizes.objectBytes() - builder.sizeBytes();
             if (roomBytes <= 0) return false;
+            local.awaitReadTurn(builder.endOffset(), sizes.blockBytes());
             try (LogSlice slice =
                     local.read(builder.endOffset(), limitOffset, Math.min(roomBytes, sizes.blockBytes()), true)) {
                 int size = slice.sizeBytes();

@@ -96,6 +96,11 @@ final class TieredLog implements LogView {
     }
 
     @Override
+    public void awaitReadTurn(long offset, long bytes) {
+        local.awaitReadTurn(offset, bytes);
+    }
+
+    @Override
     public List<AbortedTransaction> aborted(LogSlice slice, long fromOffset, long toOffset) {
         return aborted(fromOffset, slice instanceof BlockSlice cut ? Math.min(toOffset, cut.endOffset()) : toOffset);
     }

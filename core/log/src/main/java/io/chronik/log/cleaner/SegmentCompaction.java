@@ -142,6 +142,7 @@ public final class SegmentCompaction implements Compaction {
     private boolean walk(Segment source, BatchVisitor visitor) throws IOException {
         try (BatchCursor cursor = files.cursor(source, log.epochs())) {
             while (cursor.next()) {
+                files.reads().awaitTurn();
                 DamagedRange hole = cursor.hole();
                 if (hole != null && (hole.toOffset() > log.startOffset() || hole.toOffset() == source.nextOffset()))
                     throw files.damage().failure(hole);

@@ -87,9 +87,17 @@ public interface Disk {
     /// change, and where the call is unavailable nothing happens.
     default void dropCached(Path path, long from, long to) throws IOException {}
 
+    /// Advises it to read [from, to) of a file into the page cache, without waiting for that.
+    default void prefetch(Path path, long from, long to) throws IOException {}
+
     /// Whether the page cache has all of [from, to) of a file. False if that cannot be determined.
     default boolean isCached(Path path, long from, long to) {
         return false;
+    }
+
+    /// How many bytes this process has read from storage, not counting the page cache. 0 where that is unknown.
+    default long readBytes() {
+        return 0;
     }
 
     /// Memory that is not resident until it is used. It is freed when it becomes unreachable.

@@ -158,12 +158,22 @@ public final class FileDisk implements Disk {
 
     @Override
     public void dropCached(Path path, long from, long to) throws IOException {
-        LinuxPageCache.drop(path, from, to);
+        LinuxPageCache.advise(path, from, to, LinuxCalls.POSIX_FADV_DONTNEED);
+    }
+
+    @Override
+    public void prefetch(Path path, long from, long to) throws IOException {
+        LinuxPageCache.advise(path, from, to, LinuxCalls.POSIX_FADV_WILLNEED);
     }
 
     @Override
     public boolean isCached(Path path, long from, long to) {
         return LinuxPageCache.has(path, from, to);
+    }
+
+    @Override
+    public long readBytes() {
+        return ProcessIo.count("read_bytes").orElse(0);
     }
 
     private record OpenFile(Path path, FileChannel file) implements DiskFile {

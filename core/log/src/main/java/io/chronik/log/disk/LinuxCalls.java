@@ -38,7 +38,8 @@ final class LinuxCalls {
     private static final int DIRECT_ON_ARM = 0x10000;
     private static final int EINTR = 4;
     private static final int MAX_TEXT_BYTES = 1_000;
-    private static final int POSIX_FADV_DONTNEED = 4;
+    static final int POSIX_FADV_WILLNEED = 3;
+    static final int POSIX_FADV_DONTNEED = 4;
 
     /// The charset in which Java decodes libc's strings.
     static final Charset TEXT =
@@ -191,10 +192,10 @@ final class LinuxCalls {
         call(Function.CLOSE, descriptor, path);
     }
 
-    /// Advises the kernel to drop [from, to) of the file from the page cache. Dirty pages stay. The result is
+    /// Advises the kernel on caching [from, to) of the file. It drops no dirty pages. The result is
     /// ignored, because some file systems and sandboxes reject the call.
-    void dropCached(int descriptor, long from, long to) {
-        var _ = invoke(Function.POSIX_FADVISE, descriptor, from, to - from, POSIX_FADV_DONTNEED);
+    void advise(int descriptor, long from, long to, int advice) {
+        var _ = invoke(Function.POSIX_FADVISE, descriptor, from, to - from, advice);
     }
 
     /// Makes a system call whose fifth argument, if it has one, is 0. `path` is for the error message.

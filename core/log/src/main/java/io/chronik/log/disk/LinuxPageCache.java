@@ -15,12 +15,12 @@ final class LinuxPageCache {
 
     private LinuxPageCache() {}
 
-    static void drop(Path path, long from, long to) throws IOException {
+    static void advise(Path path, long from, long to, int advice) throws IOException {
         LinuxCalls calls = LinuxCalls.here().orElse(null);
         if (calls == null) return;
         int descriptor = calls.open(path);
         try {
-            calls.dropCached(descriptor, from, to);
+            calls.advise(descriptor, from, to, advice);
         } finally {
             calls.close(descriptor, path);
         }

@@ -45,6 +45,8 @@ public record LogState(
         long writtenBytes,
         TimeOrder timeOrder)
         implements LogView {
+    /// A verified read fills its buffer beyond the last batch.
+    private static final int READ_BEYOND_BYTES = 512 << 10;
 
     /// `endPosition` is the size of the last segment at publication. `sealedBytes` is the total size of the others.
     public record Tail(int endPosition, long maxTimestamp, long maxTimestampOffset, long sealedBytes) {}
@@ -187,6 +189,18 @@ public record LogState(
     @Override
     public boolean isCached(long offset, long bytes) {
         return !segments.isEmpty() && new SliceFinder(this, indexOf(offset)).isCached(offset, bytes);
+    }
+
+    @Override
+    public void awaitReadTurn(long offset, long bytes) {
+        if (!files.reads().isPacing() || isInMemory(offset)) return;
+        try (LogSlice slice = locate(offset, Long.MAX_VALUE, Math.clamp(bytes, 0, Integer.MAX_VALUE), true)) {
+            int index = indexOf(offset);
+            long end = Math.min(slice.filePosition() + slice.sizeBytes() + READ_BEYOND_BYTES, endPosition(index));
+            files.reads().load(files.disk(), segments.get(index).file().path(), slice.filePosition(), end);
+        } catch (IOException | OffsetOutOfRange | LogDamaged | LogFailure _) {
+            // The read reports it.
+        }
     }
 
     /// Whether the log has been truncated since this state was published, so that the files may hold other records.

@@ -111,6 +111,10 @@ public interface LogView {
     /// system calls, but does not wait for the disk.
     boolean isCached(long offset, long bytes);
 
+    /// Call it before a bulk read of `bytes` at `offset`. It may block, to leave a slow disk to group commits; see
+    /// [io.chronik.log.disk.ReadPacer].
+    void awaitReadTurn(long offset, long bytes);
+
     /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators
     /// and the metadata log. Throws [OffsetOutOfRange] if `fromOffset` is outside the log.
     default LogSlice read(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {

@@ -1,6 +1,7 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
@@ -10,7 +11,12 @@ import java.io.IOException;
 /// The files of one log: its directory, its indexes, and the ranges that are known to be damaged. This is all that
 /// reads, recovery, checkpoints and compaction need to reach the disk. Thread-safe.
 public record LogFiles(
-        Disk disk, PartitionDirectory directory, OpenFiles openFiles, SegmentIndexes indexes, DamagedRanges damage) {
+        Disk disk,
+        PartitionDirectory directory,
+        OpenFiles openFiles,
+        SegmentIndexes indexes,
+        DamagedRanges damage,
+        ReadPacer reads) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.
     public SegmentFile segmentFile(long baseOffset) {
         return new SegmentFile(openFiles, directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));

@@ -50,6 +50,7 @@ final class PartitionReader {
                 LogView log = view.whole();
                 if (!mayBlock && needsDisk(log, view.log(), target.fetchOffset(), maxBytes, bytes))
                     return Outcome.NEEDS_DISK;
+                if (mayBlock) log.awaitReadTurn(target.fetchOffset(), maxBytes);
                 partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);
             }

@@ -67,6 +67,7 @@ final class ReadAhead {
     /// Blocks. It ends at the end of the segment.
     void load() {
         int bothBytes = Math.clamp(2L * sentBytes, 0, Integer.MAX_VALUE);
+        log.awaitReadTurn(target.fetchOffset(), bothBytes);
         try (LogSlice both = log.locate(target.fetchOffset(), limitOffset, bothBytes, false)) {
             SliceLoader.load(both, sentBytes);
             if (!verifies || taken || both.sizeBytes() <= sentBytes) return;

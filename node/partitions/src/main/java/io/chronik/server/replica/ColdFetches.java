@@ -46,8 +46,8 @@ final class ColdFetches {
 
     private void load(int maxBytes) {
         try {
-            long bytes = loadFrom(inSync, maxBytes, maxBytes);
-            loadFrom(catchingUp, maxBytes - bytes, maxBytes);
+            long bytes = loadFrom(inSync, maxBytes, maxBytes, false);
+            loadFrom(catchingUp, maxBytes - bytes, maxBytes, true);
         } finally {
             loading = false;
             session.drainSoon();
@@ -55,19 +55,20 @@ final class ColdFetches {
     }
 
     /// Loads about `shareBytes`, but at least one fetch, so that neither queue starves. Returns the bytes loaded.
-    private long loadFrom(Queue<PartitionFetch> waiting, long shareBytes, int maxBytes) {
+    private long loadFrom(Queue<PartitionFetch> waiting, long shareBytes, int maxBytes, boolean isPaced) {
         long bytes = 0;
         for (PartitionFetch fetch; (bytes == 0 || bytes < shareBytes) && (fetch = waiting.poll()) != null; ) {
-            if (fetch.isCurrent()) bytes += load(fetch, maxBytes);
+            if (fetch.isCurrent()) bytes += load(fetch, maxBytes, isPaced);
         }
         return bytes;
     }
 
     /// Returns the bytes loaded. The session reads the log again, and responds with the error if that fails too.
-    private int load(PartitionFetch fetch, int maxBytes) {
+    private int load(PartitionFetch fetch, int maxBytes, boolean isPaced) {
         LogView log = fetch.watched.partition().view().log();
         int wanted = Math.min(maxBytes, fetch.maxBytes());
         try {
+            if (isPaced) log.awaitReadTurn(fetch.position.fetchOffset(), wanted);
             try (LogSlice slice = log.locate(fetch.position.fetchOffset(), log.endOffset(), wanted, true)) {
                 SliceLoader.load(slice, 0);
                 return slice.sizeBytes();

@@ -3,6 +3,7 @@ package io.chronik.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.log.disk.ProcessIo;
 import io.chronik.server.metrics.IdleShare.Sample;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import java.io.IOException;
@@ -48,8 +49,8 @@ class ProcessMetersTest {
     @Test
     void theKernelsCountsAreFoundByTheirWholeNames() {
         List<String> lines = List.of("rchar: 7", "syscw: 1", "read_bytes: 4096", "write_bytes: 123456789012");
-        assertThat(DiskIoMetrics.find(lines, "read_bytes")).hasValue(4096);
-        assertThat(DiskIoMetrics.find(lines, "write_bytes")).hasValue(123_456_789_012L);
-        assertThat(DiskIoMetrics.find(lines, "cancelled_write_bytes")).isEmpty();
+        assertThat(ProcessIo.find(lines, "read_bytes")).hasValue(4096);
+        assertThat(ProcessIo.find(lines, "write_bytes")).hasValue(123_456_789_012L);
+        assertThat(ProcessIo.find(lines, "cancelled_write_bytes")).isEmpty();
     }
 }
