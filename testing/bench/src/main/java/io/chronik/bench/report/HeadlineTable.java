@@ -5,6 +5,7 @@ import static io.chronik.bench.report.Numbers.number;
 import io.chronik.bench.cases.Applications;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.cases.Volumes;
 import io.chronik.bench.load.Metric;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,11 @@ public final class HeadlineTable {
             FULL_SPEED_CPU,
             row("10,000/s, 16 partitions: end-to-end p99, ms", Applications.RATE_16, Metric.P99_MS, LESS),
             CLUSTER,
+            row(
+                    "three nodes on cloud volumes, full speed: MiB/s",
+                    Volumes.CLUSTER_FULL_16,
+                    Metric.MIB_PER_SECOND,
+                    MORE),
             FAILOVER,
             START);
 
