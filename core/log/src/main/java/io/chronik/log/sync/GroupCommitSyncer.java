@@ -138,7 +138,8 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private void pause(long durationNs) {
         if (durationNs == 0) return;
         long endNs = System.nanoTime() + durationNs;
-        for (long leftNs = durationNs; leftNs > 0; leftNs = endNs - System.nanoTime()) LockSupport.parkNanos(this, leftNs);
+        for (long leftNs = durationNs; leftNs > 0; leftNs = endNs - System.nanoTime())
+            LockSupport.parkNanos(this, leftNs);
     }
 
     private void end(List<Client> clients, List<SyncTask> tasks, long beginNs) {
