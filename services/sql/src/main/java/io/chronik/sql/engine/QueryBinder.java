@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -67,7 +68,7 @@ final class QueryBinder {
     }
 
     boolean parsesJson() {
-        return !ColumnUses.jsonArguments(statement).isEmpty();
+        return ColumnUses.mayParseJson(statement);
     }
 
     /// From now on, comparisons and functions get these columns in microseconds, because DuckDB has few for
@@ -99,43 +100,68 @@ final class QueryBinder {
                             .filter(column -> isMentioned.test(column.name()))
                             .toList());
         });
+        List<SyntaxNode> fractions = QuotedFractions.in(statement, places -> typeAt(places, columns));
         database.execute("BEGIN");
         Map<SyntaxNode, ScanBounds> bounds =
                 Pruning.boundsOf(statement, references, new PruningFacts(database, parameters, columns));
-        Map<SyntaxNode, String> schemas = new LinkedHashMap<>();
         List<String> scans = new ArrayList<>();
-        for (var entry : targets.entrySet()) {
-            SyntaxNode table = entry.getKey().table();
-            String schema = BoundQuery.SCHEMA_PREFIX + schemas.size();
-            schemas.put(table, schema);
-            database.execute("CREATE SCHEMA " + schema);
-            ScanBounds needed = bounds.getOrDefault(table, ScanBounds.ALL);
-            String select = switch (entry.getValue()) {
-                case TopicNames.OfCatalog listing -> catalog.select(listing.view(), entry.getKey(), schema);
-                case TopicNames.OfTopic topic -> topic.select(needed, requireNonNull(mentioned.get(table)));
-            };
-            if (entry.getValue() instanceof TopicNames.OfTopic topic)
+        Map<SyntaxNode, String> schemas = createViews((use, schema) -> switch (requireNonNull(targets.get(use))) {
+            case TopicNames.OfCatalog listing -> catalog.select(listing.view(), use, schema);
+            case TopicNames.OfTopic topic -> {
+                ScanBounds needed = bounds.getOrDefault(use.table(), ScanBounds.ALL);
                 scans.add((topic.isLatest() ? "latest." : "")
                         + describe(topic.table().topic(), needed));
-            database.execute(
-                    "CREATE VIEW " + schema + "." + SqlNames.quoted(table.path().getLast()) + " AS " + select);
-        }
-        Set<String> macros = new HashSet<>();
-        Rewrite rewrite = rewrite(schemas, macros);
-        for (SyntaxNode text : QuotedFractions.in(statement, places -> typeAt(places, rewrite(schemas, macros))))
-            rewrite.replaceConstant(text, QuotedFractions.textOf(text));
+                yield topic.select(needed, requireNonNull(mentioned.get(use.table())));
+            }
+        });
+        Rewrite rewrite = rewrite(schemas);
+        for (SyntaxNode text : fractions) rewrite.replaceConstant(text, QuotedFractions.numberOf(text));
         return new BoundQuery(checked("(" + rewrite.text() + "\n)"), rewrite, parameters, scans);
     }
 
-    private Optional<String> typeAt(List<SyntaxNode> places, Rewrite probe) {
-        int number = parameters.values().size() + 1;
-        places.forEach(place -> probe.replaceConstant(place, "$" + number));
-        try (var prepared = database.prepare(checked("(" + probe.text() + "\n)"), List.of())) {
-            return Optional.of(prepared.getParameterMetaData().getParameterTypeName(number))
-                    .filter(type -> !type.equals("INVALID") && !type.equals("UNKNOWN"));
+    /// Prepares the statement over empty views, in a transaction of its own, because an error aborts that.
+    private Optional<String> typeAt(List<SyntaxNode> places, Map<SyntaxNode, List<TableColumn>> columns)
+            throws SQLException {
+        database.execute("BEGIN");
+        try {
+            Rewrite probe =
+                    rewrite(createViews((use, schema) -> targets.get(use) instanceof TopicNames.OfCatalog listing
+                            ? catalog.select(listing.view(), use, schema)
+                            : emptySelect(requireNonNull(columns.get(use.table())))));
+            int number = parameters.values().size() + 1;
+            places.forEach(place -> probe.replaceConstant(place, "$" + number));
+            try (var prepared = database.prepare(checked("(" + probe.text() + "\n)"), List.of())) {
+                return Optional.of(prepared.getParameterMetaData().getParameterTypeName(number))
+                        .filter(type -> !type.equals("INVALID") && !type.equals("UNKNOWN"));
+            }
         } catch (SQLException | IOException | QueryRejected _) {
             return Optional.empty(); // If the statement is wrong, it says so itself.
+        } finally {
+            database.rollBack();
         }
+    }
+
+    private static String emptySelect(List<TableColumn> columns) {
+        StringJoiner select = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT NULL");
+        columns.forEach(column -> select.add("NULL::" + column.type() + " AS " + column.quotedName()));
+        return select.toString();
+    }
+
+    private interface Select {
+        String of(TableReferences.Use use, String schema) throws SQLException, IOException;
+    }
+
+    /// Returns the schema of each table's view.
+    private Map<SyntaxNode, String> createViews(Select select) throws SQLException, IOException {
+        Map<SyntaxNode, String> schemas = new LinkedHashMap<>();
+        for (TableReferences.Use use : targets.keySet()) {
+            String schema = BoundQuery.SCHEMA_PREFIX + schemas.size();
+            schemas.put(use.table(), schema);
+            database.execute("CREATE SCHEMA " + schema);
+            database.execute("CREATE VIEW " + schema + "."
+                    + SqlNames.quoted(use.table().path().getLast()) + " AS " + select.of(use, schema));
+        }
+        return schemas;
     }
 
     /// The sample covers all partitions, so that columns do not depend on conditions. If that fails, it covers those
@@ -154,7 +180,7 @@ final class QueryBinder {
         }
     }
 
-    private Rewrite rewrite(Map<SyntaxNode, String> schemas, Set<String> macros) throws SQLException {
+    private Rewrite rewrite(Map<SyntaxNode, String> schemas) throws SQLException {
         Rewrite rewrite = new Rewrite(text);
         rewrite.moveTables(schemas);
         parameters.rewrite(rewrite);
@@ -162,6 +188,7 @@ final class QueryBinder {
             int qualifiers = qualifiersOf(node.columnNames());
             if (qualifiers > 0) rewrite.dropQualifier(node, qualifiers);
         }
+        Set<String> macros = new HashSet<>();
         // A record that is not JSON has no fields, and must not fail the query.
         for (SyntaxNode column : ColumnUses.readAsJson(statement)) wrap(column, "JSON", rewrite, macros);
         for (SyntaxNode column : ColumnUses.operands(statement, nanosecondNames.keySet()))

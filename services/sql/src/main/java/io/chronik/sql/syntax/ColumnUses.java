@@ -47,8 +47,18 @@ public final class ColumnUses {
                 .toList();
     }
 
+    /// Casts, subscripts and dots parse it too, depending on types that are unknown here.
+    public static boolean mayParseJson(SyntaxNode statement) {
+        return !jsonArguments(statement).isEmpty()
+                || statement.all().stream()
+                        .anyMatch(node -> node.functionName().contains("json")
+                                || node.expressionClass().equals("CAST")
+                                || node.type().endsWith("_EXTRACT")
+                                || node.columnNames().size() > 1);
+    }
+
     /// The expressions that a JSON function or operator parses.
-    public static List<SyntaxNode> jsonArguments(SyntaxNode statement) {
+    private static List<SyntaxNode> jsonArguments(SyntaxNode statement) {
         return statement.all().stream()
                 .flatMap(node -> node.expressionClass().equals("LAMBDA")
                         ? Stream.of(node.child("lhs"))

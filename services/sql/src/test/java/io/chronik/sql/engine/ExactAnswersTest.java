@@ -94,6 +94,8 @@ class ExactAnswersTest {
             max(v->>0)                 | [0.30000000000000004]     | false
             max(v->>0)                 | [123456789012345678901]   | false
             max(_value->>'v')          | '0.12345678901234567891'  | false
+            max((_value::JSON).v)      | 0.12345678901234567891    | true
+            max(v[0])                  | [12345678901234567.89]    | true
             max(v)                     | [12345678901234567.89]    | false
             """)
     void aJsonFunctionSaysWhenItMayHaveRounded(String expression, String odd, boolean hasNote) {
@@ -105,6 +107,16 @@ class ExactAnswersTest {
         assertThat(result.last().stats().topics().getFirst().notes().stream()
                         .anyMatch(note -> note.contains("JSON functions round")))
                 .isEqualTo(hasNote);
+    }
+
+    @Test
+    void aFractionInQuotesIsComparedWithFieldsThatTheSampleLacks() {
+        create("t", i -> i == ODD ? "{'id':5,'version':'1.5','late':6}" : "{'id':6}");
+
+        assertThat(engine.lines("SELECT count(*) FROM t WHERE version = '1.5' AND late > '5.6' AND id < '5.4'"))
+                .containsExactly("1");
+        assertThat(engine.run("SELECT 1 FROM t WHERE typo = '1.5'").error().message())
+                .contains("typo");
     }
 
     @Test

@@ -48,6 +48,12 @@ class RoundedParametersTest {
             count(*) FROM t WHERE id + 1 = '5.6'                             | 0
             count(*) FROM t WHERE concat(id, '.60') IN ('5.6', '4.60', 'x')  | 1
             count(*) FROM t GROUP BY id > '5.6' HAVING id > '5.6'            | 1
+            count(*) FROM t WHERE '5.6' IN (FROM t)                          | 0
+            count(*) FROM t WHERE nullif(id, '5.6') IS NULL                  | 0
+            count(*) FROM t WHERE list_contains([id], '5.6')                 | 0
+            count(*) FROM t WHERE id >= '5.00000000000000000001e0'           | 1
+            count(*) FROM t WHERE id / 1 > '5.6' GROUP BY id > '5.6'         | 1
+            count(*) FROM t WHERE id = '5.6'::INT AND length('5.6') = 3      | 1
             """)
     void aFractionInQuotesIsComparedExactly(String query, String count) {
         assertThat(new TestEngine(new MemoryTopics(), temporary).lines("WITH t(id) AS (FROM range(7)) SELECT " + query))
