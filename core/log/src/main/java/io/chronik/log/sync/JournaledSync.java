@@ -21,7 +21,7 @@ public final class JournaledSync implements SyncStrategy {
     private final SyncStrategy files;
     private final JournalPolicy policy = new JournalPolicy();
     private final OverlapPolicy overlap = new OverlapPolicy();
-    private final WriteOncePolicy once = new WriteOncePolicy();
+    private final CommitRoute route = new CommitRoute();
     private final ReadPacer reads;
     private final LongSupplier clockNs;
     private int wanted;
@@ -40,7 +40,7 @@ public final class JournaledSync implements SyncStrategy {
 
     @Override
     public long gatherNs() {
-        return once.gatherNs();
+        return route.gatherNs();
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class JournaledSync implements SyncStrategy {
         List<SyncTask> tasks = withBytes(asked);
         if (tasks.isEmpty()) return Optional.of(() -> {});
         long bytes = SyncTask.bytesOf(tasks);
-        if (once.bypassesJournal(tasks.size(), bytes)) return Optional.empty();
+        if (route.bypassesJournal(tasks.size(), bytes)) return Optional.empty();
         return journal.begin(tasks).map(write -> () -> {
             long beginNs = clockNs.getAsLong();
             write.run();
@@ -79,12 +79,13 @@ public final class JournaledSync implements SyncStrategy {
         long nowNs = clockNs.getAsLong();
         if (isJournaled && bytes <= TIMED_BYTES) overlap.onWritten(nowNs - beginNs);
         if (isJournaled) reads.onJournaled(bytes, nowNs - beginNs, nowNs);
-        once.onCommit(logs, bytes, nowNs - beginNs, nowNs);
+        route.onCommit(logs, bytes, isJournaled, nowNs - beginNs, nowNs);
     }
 
     private boolean isForJournal(List<SyncTask> tasks, long bytes) {
+        if (route.prefersJournal()) return journal.isReady();
         if (!policy.isSmall(tasks.size(), bytes, isDirect(tasks.getFirst()))) return false;
-        if (once.bypassesJournal(tasks.size(), bytes)) return false;
+        if (route.bypassesJournal(tasks.size(), bytes)) return false;
         wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
     }

@@ -1,9 +1,9 @@
 package io.chronik.log.sync;
 
-/// Decides whether group commits that suit the journal bypass it, because the disk's bandwidth cannot take their bytes
-/// twice (`docs/design/log.md`). No measurement tells whether bandwidth or IOPS would limit the other way. So while the
+/// Overrules the [JournalPolicy] on a disk whose bandwidth cannot take every byte twice, or whose IOPS cannot take a
+/// write to every file (`docs/design/log.md`). No measurement tells which limit the other way would meet. So while the
 /// disk holds producers back, it tries that way now and then, and keeps the faster one. Thread-safe.
-final class WriteOncePolicy {
+final class CommitRoute {
     /// With less, rewriting each file's last block and its inode costs as much as the journal.
     private static final int MIN_BYTES_PER_LOG = 8 << 10;
 
@@ -14,9 +14,13 @@ final class WriteOncePolicy {
     private static final long SETTLE_NS = 200_000_000;
 
     private static final long SLOW_COMMIT_NS = 2_000_000;
+
+    /// A disk that writes a large group commit's files faster than this is not short of IOPS.
+    private static final long SLOW_FILES_NS = 10_000_000;
+
     private static final double BUSY_SHARE = 0.5;
 
-    /// The journal has the lower latency, so it wins a tie.
+    /// The usual route wins a tie.
     private static final double MIN_GAIN = 1.1;
 
     private static final double CLEAR_GAIN = 1.4;
@@ -31,7 +35,17 @@ final class WriteOncePolicy {
         TRYING
     }
 
-    private volatile boolean isOn;
+    private enum Route {
+        USUAL,
+        FILES,
+        JOURNAL
+    }
+
+    private volatile Route route = Route.USUAL;
+
+    /// The route before a trial.
+    private Route kept = Route.USUAL;
+
     private volatile long gatherNs;
     private Phase phase = Phase.KEEPING;
     private double keptBytesPerNs;
@@ -42,11 +56,13 @@ final class WriteOncePolicy {
     private long beginNs;
     private long bytes;
     private long suitableBytes;
+    private long journaledBytes;
     private long busyNs;
     private int commits;
 
-    boolean isOn() {
-        return isOn;
+    /// Whether the journal should also take large group commits.
+    boolean prefersJournal() {
+        return route == Route.JOURNAL;
     }
 
     /// How long the next group commit waits for the producers that the last one has acknowledged. Each log costs one
@@ -56,18 +72,19 @@ final class WriteOncePolicy {
     }
 
     boolean bypassesJournal(int logs, long commitBytes) {
-        return isOn && suits(logs, commitBytes);
+        return route == Route.FILES && suits(logs, commitBytes);
     }
 
     private static boolean suits(int logs, long commitBytes) {
         return commitBytes >= Math.max(MIN_BYTES, (long) logs * MIN_BYTES_PER_LOG);
     }
 
-    synchronized void onCommit(int logs, long commitBytes, long durationNs, long nowNs) {
+    synchronized void onCommit(int logs, long commitBytes, boolean isJournaled, long durationNs, long nowNs) {
         busyNs += gatherNs;
         gatherNs = logs > 1 && bypassesJournal(logs, commitBytes) ? Math.min(durationNs / 2, MAX_GATHER_NS) : 0;
         if (commits++ == 0) beginNs = nowNs - durationNs;
         bytes += commitBytes;
+        if (isJournaled) journaledBytes += commitBytes;
         if (suits(logs, commitBytes)) suitableBytes += commitBytes;
         busyNs += durationNs;
         long windowNs = nowNs - beginNs;
@@ -79,6 +96,7 @@ final class WriteOncePolicy {
         }
         bytes = 0;
         suitableBytes = 0;
+        journaledBytes = 0;
         busyNs = 0;
         commits = 0;
     }
@@ -88,23 +106,31 @@ final class WriteOncePolicy {
                 busyNs >= BUSY_SHARE * windowNs && busyNs >= commits * SLOW_COMMIT_NS && suitableBytes > bytes / 2;
         if (!holdsBack) {
             // The load has changed, so what was learned about it no longer holds.
-            if (isOn) nextPauseWindows = FIRST_PAUSE_WINDOWS;
-            pausedWindows = isOn ? 0 : Math.max(0, pausedWindows - 1);
-            isOn = false;
+            if (route != Route.USUAL) nextPauseWindows = FIRST_PAUSE_WINDOWS;
+            pausedWindows = route != Route.USUAL ? 0 : Math.max(0, pausedWindows - 1);
+            route = Route.USUAL;
         } else if (pausedWindows > 0) pausedWindows--;
         else {
             keptBytesPerNs = (double) bytes / windowNs;
-            isOn = !isOn;
-            phase = Phase.SETTLING;
+            kept = route;
+            route = otherRoute();
+            if (route != kept) phase = Phase.SETTLING;
         }
     }
 
+    private Route otherRoute() {
+        if (route != Route.USUAL) return Route.USUAL;
+        if (journaledBytes > bytes / 2) return Route.FILES;
+        return busyNs >= commits * SLOW_FILES_NS ? Route.JOURNAL : Route.USUAL;
+    }
+
     private void onTried(double bytesPerNs) {
-        boolean wasOn = !isOn;
-        double gain = isOn ? bytesPerNs / keptBytesPerNs : keptBytesPerNs / bytesPerNs;
-        isOn = gain >= MIN_GAIN;
-        nextPauseWindows = isOn == wasOn ? Math.min(2 * nextPauseWindows, MAX_PAUSE_WINDOWS) : FIRST_PAUSE_WINDOWS;
-        // Trying the journal halves the throughput for a moment, so a clear result is checked rarely.
+        boolean wasUsual = kept == Route.USUAL;
+        double gain = wasUsual ? bytesPerNs / keptBytesPerNs : keptBytesPerNs / bytesPerNs;
+        if (gain < MIN_GAIN) route = Route.USUAL;
+        else if (!wasUsual) route = kept;
+        nextPauseWindows = route == kept ? Math.min(2 * nextPauseWindows, MAX_PAUSE_WINDOWS) : FIRST_PAUSE_WINDOWS;
+        // Trying the usual route can halve the throughput for a moment, so a clear result is checked rarely.
         if (gain >= CLEAR_GAIN) nextPauseWindows = MAX_PAUSE_WINDOWS;
         pausedWindows = nextPauseWindows;
         phase = Phase.KEEPING;
