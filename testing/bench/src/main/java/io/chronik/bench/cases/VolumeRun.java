@@ -17,12 +17,12 @@ import java.util.List;
 /// otherwise be measured by its page cache. `maxSeconds` shortens the run.
 public record VolumeRun(Case.OnVolume load, int warmUpSeconds, double maxSeconds) {
     /// Three volumes of a longer run would not fit into the memory.
-    private static final int CLUSTER_SECONDS = 20;
+    private static final int CLUSTER_SECONDS = 9;
 
     private static final long BACKLOG_BYTES = 1L << 30;
 
     /// For the file system, the journal, and the free space that a node keeps.
-    private static final int SPARE_GIB = 3;
+    private static final int SPARE_GIB = 2;
 
     public int sizeGib() {
         double mibPerSecond = load.app().workload().isFullSpeed()
