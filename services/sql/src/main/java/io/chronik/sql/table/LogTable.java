@@ -258,9 +258,10 @@ final class LogTable implements TopicTable {
         return layout().isMentioned("") || !FIXED_NAMES.containsAll(context.names());
     }
 
-    /// Empty if the query has not used the topic.
+    /// Empty if the query has not used the topic. Any thread: the layout is set after the sample.
     List<ScanColumn> scanColumns() {
-        return sampled == null ? List.of() : layout().table().all();
+        ScanLayout now = layout;
+        return sampled == null || now == null ? List.of() : now.table().all();
     }
 
     /// Prepares another run of the query, with the columns that are now known.

@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.duckdb.DuckDBConnection;
 import org.junit.jupiter.api.Test;
 
 class JsonColumnsTest {
@@ -46,6 +49,23 @@ class JsonColumnsTest {
             assertThat(query.table.columns()).startsWith(TableColumn.FIXED.toArray(TableColumn[]::new));
             assertThat(query.run("SELECT column_type FROM (DESCRIBE t) LIMIT 6"))
                     .isEqualTo(TableColumn.FIXED.stream().map(TableColumn::type).toList());
+        }
+    }
+
+    @Test
+    void progressCanBeReadWhileTheColumnsAreFound() throws SQLException {
+        topics.append("t", 0, 1_000, null, "{\"id\":1}");
+        for (int round = 0; round < 20; round++) {
+            try (var connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:")) {
+                TopicTables tables = new TopicTables(connection, topics);
+                TopicTable table = tables.open("t").orElseThrow();
+
+                var columns = CompletableFuture.supplyAsync(table::columns);
+
+                while (!columns.isDone())
+                    assertThat(tables.hasReadLongFraction()).isFalse();
+                assertThat(columns.join()).extracting(TableColumn::name).contains("id");
+            }
         }
     }
 
