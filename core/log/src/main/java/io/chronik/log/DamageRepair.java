@@ -99,8 +99,10 @@ public final class DamageRepair {
         }
         forgetMissedProducers();
         // An uncommitted batch has no response yet. If it is skipped, its retry must not pass for a duplicate.
-        log.producers.forget(batch ->
-                batch.baseOffset() >= committedOffset && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
+        if (done.skips(0, Long.MAX_VALUE)) {
+            log.producers.forget(batch ->
+                    batch.baseOffset() >= committedOffset && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
+        }
         log.mirror().closeDeletedTransactions();
         log.publish();
         log.requestCheckpoint();

@@ -50,8 +50,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The monitor guards all state. The syncer thread holds it while it writes a record, and a partition's lane holds
 /// it during [#forget]. An overlapped write does not hold it. The background thread fsyncs the inactive half's files
-/// without it; while `syncing` is set,
-/// nobody changes that half.
+/// without it; while `syncing` is set, nobody changes that half.
 public final class CommitJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitJournal.class);
     public static final String FILE = "commit-journal";
@@ -373,7 +372,11 @@ public final class CommitJournal implements AutoCloseable {
     private void switchWhenOld(long sinceTurn) {
         background.after(MAX_AGE_MS, () -> {
             synchronized (this) {
-                if (turn == sinceTurn) await(writes::areInProgress);
+                try {
+                    if (turn == sinceTurn) await(writes::areInProgress);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
                 if (turn != sinceTurn || state != State.READY) return;
                 if (syncing) switchWhenOld(sinceTurn);
                 else switchHalves();
@@ -440,13 +443,13 @@ public final class CommitJournal implements AutoCloseable {
     }
 
     /// Releases the monitor meanwhile. No overlapped write begins, so that those in progress come to an end.
-    private void await(BooleanSupplier isBusy) {
+    private void await(BooleanSupplier isBusy) throws IOException {
         awaitingCount++;
         try {
             while (isBusy.getAsBoolean()) wait();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new IOException("interrupted", e));
+            throw new IOException("interrupted", e);
         } finally {
             awaitingCount--;
         }

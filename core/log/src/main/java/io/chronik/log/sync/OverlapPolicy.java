@@ -7,7 +7,8 @@ import java.util.Arrays;
 /// so their number falls when they take longer than a single one. Thread-safe.
 final class OverlapPolicy {
     static final int MAX_WRITES = 4;
-    static final int WINDOW_WRITES = 64;
+
+    private static final int WINDOW_WRITES = 64;
 
     /// On a faster disk, handing a write to another thread costs about as much as it saves.
     private static final long SLOW_NS = 500_000;

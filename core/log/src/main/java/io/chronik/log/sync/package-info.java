@@ -9,6 +9,9 @@
 /// - [AdaptiveSync] uses one `syncfs` for several files where that is reliable and faster
 ///   (`docs/design/log.md`).
 /// - [ParallelSync] fsyncs each file.
+///
+/// On a slow disk, [OverlappedCommits] runs as many journal writes at once as the [OverlapPolicy] allows, and
+/// [CommitRoute] finds out by trial whether the journal or the segment files are faster.
 @NullMarked
 package io.chronik.log.sync;
 

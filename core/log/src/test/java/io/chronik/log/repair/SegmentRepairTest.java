@@ -870,15 +870,9 @@ class SegmentRepairTest {
         own.append(Batches.of(1, "later"));
         TestLogs.sync(own.log);
         own.checkpoint();
-        own.flipAt(1);
-        own.scrub();
 
         // When
-        try (SegmentRepair repair = own.prepare()) {
-            repair.skip(1, 2);
-            repair.finish();
-            own.log.repair().complete(repair, 1, NOW_MS);
-        }
+        skipTheUncommittedSecondBatch(own);
         if (restarts) own.restart();
         own.append(Batches.idempotent(7, 0, 1, "waiting"));
 
@@ -891,17 +885,21 @@ class SegmentRepairTest {
         Replica own = new Replica(PLAIN);
         for (int sequence = 0; sequence < 3; sequence++) own.append(Batches.idempotent(7, 0, sequence, "v"));
         TestLogs.sync(own.log);
+
+        skipTheUncommittedSecondBatch(own);
+
+        assertThat(own.log.appendAsLeader(Batches.idempotent(7, 0, 1, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS))
+                .isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    private static void skipTheUncommittedSecondBatch(Replica own) throws IOException {
         own.flipAt(1);
         own.scrub();
-
         try (SegmentRepair repair = own.prepare()) {
             repair.skip(1, 2);
             repair.finish();
             own.log.repair().complete(repair, 1, NOW_MS);
         }
-
-        assertThat(own.log.appendAsLeader(Batches.idempotent(7, 0, 1, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS))
-                .isInstanceOf(AppendResult.Duplicate.class);
     }
 
     @Test

@@ -33,11 +33,13 @@ record DeviceMetrics(Path statisticsFile) {
                 "chronik_disk_operations",
                 "Reads and writes of the data directory's block device (IOPS). Linux only.",
                 "direction");
-        Family bytes =
-                families.counter("chronik_disk_bytes", "The bytes of those operations (bandwidth).", "direction");
+        Family bytes = families.counter(
+                "chronik_disk_bytes",
+                "Bytes read from and written to the data directory's block device (bandwidth). Linux only.",
+                "direction");
         Family seconds = families.counter(
                 "chronik_disk_operation_seconds",
-                "The sum of their durations. Divided by their number, it is the latency.",
+                "The total duration of the reads and writes of the data directory's block device. Divided by their number, it is the latency. Linux only.",
                 "direction");
         String[] fields = statistics().orElse("").strip().split("\\s+", -1);
         if (fields.length < 2 * FIELDS_PER_DIRECTION) return;
