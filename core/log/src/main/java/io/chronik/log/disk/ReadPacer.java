@@ -19,8 +19,9 @@ public final class ReadPacer {
     private final LongSupplier readBytes;
     private final LongSupplier clockNs;
 
-    // Guarded by the monitor.
     private final ReadRate rate = new ReadRate();
+
+    // Guarded by the monitor, which only readers take, because they hold it while `readBytes` reads a file.
     private final ByteRateLimiter limiter;
     private long countedBytes;
     private long countedMs;
@@ -39,11 +40,11 @@ public final class ReadPacer {
         return new ReadPacer(() -> 0, () -> 0);
     }
 
-    public synchronized void onJournaled(long bytes, long durationNs, long nowNs) {
+    public void onJournaled(long bytes, long durationNs, long nowNs) {
         rate.onCommit(bytes, durationNs, nowNs);
     }
 
-    public synchronized boolean isPacing() {
+    public boolean isPacing() {
         return rate.bytesPerSecond(clockNs.getAsLong()) != ReadRate.UNLIMITED;
     }
 

@@ -1,7 +1,7 @@
 package io.chronik.log.disk;
 
 /// Finds how fast a slow disk can be read without delaying group commits (`docs/design/log.md`). The rate grows while
-/// readers use it up, and falls when commits queue. Not thread-safe.
+/// readers use it up, and falls when commits queue. Thread-safe.
 final class ReadRate {
     static final long UNLIMITED = Long.MAX_VALUE;
     static final long MIN_BYTES_PER_SECOND = 16 << 20;
@@ -51,22 +51,22 @@ final class ReadRate {
 
     private boolean hasFallen;
 
-    long bytesPerSecond(long nowNs) {
+    synchronized long bytesPerSecond(long nowNs) {
         boolean isShared = hasCommitted && nowNs - lastCommitNs < IDLE_NS && unqueuedNs() >= SLOW_NS;
         return isShared ? (long) Math.max(bytesPerSecond, MIN_SHARE_OF_WRITES * writtenPerSecond) : UNLIMITED;
     }
 
-    void onRead(long bytes) {
+    synchronized void onRead(long bytes) {
         periodReadBytes += bytes;
     }
 
     /// A reader has had to wait.
-    void onLimited() {
+    synchronized void onLimited() {
         hasLimited = true;
     }
 
     /// A journal write has ended.
-    void onCommit(long bytes, long durationNs, long nowNs) {
+    synchronized void onCommit(long bytes, long durationNs, long nowNs) {
         if (!hasCommitted || nowNs - latelyBeginNs > LATELY_NS) {
             latelyBeginNs = nowNs;
             earlierFastestNs = fastestNs;

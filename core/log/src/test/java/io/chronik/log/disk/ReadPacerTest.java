@@ -2,6 +2,8 @@ package io.chronik.log.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// A reader that reads whenever it may, and a producer, on a volume that queues what exceeds its bandwidth.
@@ -13,9 +15,15 @@ class ReadPacerTest {
     private long nowNs;
     private long readBytes;
     private double dueNs;
-    private final ReadPacer pacer = new ReadPacer(() -> readBytes, () -> nowNs);
+    private Runnable whileCounting = () -> {};
+    private final ReadPacer pacer = new ReadPacer(this::countReadBytes, () -> nowNs);
 
     private record Outcome(double readMibPerSecond, double queuedShare) {}
+
+    private long countReadBytes() {
+        whileCounting.run();
+        return readBytes;
+    }
 
     /// Returns when the request ends.
     private long request(long bytes, long latencyNs, int mibPerSecond) {
@@ -61,6 +69,23 @@ class ReadPacerTest {
     @Test
     void readsKeepUpWithTheWritesEvenIfThatDelaysThem() {
         assertThat(run(1_000_000, 100, 48).readMibPerSecond).isGreaterThan(48);
+    }
+
+    @Test
+    void aCommitDoesNotWaitForAReaderThatCountsItsBytes() {
+        pacer.onJournaled(1_000, 1_000_000, nowNs);
+        CompletableFuture<Boolean> isPacing = new CompletableFuture<>();
+        whileCounting = () -> {
+            Thread.ofPlatform().start(() -> {
+                pacer.onJournaled(1_000, 1_000_000, nowNs);
+                isPacing.complete(pacer.isPacing());
+            });
+            var _ = isPacing.orTimeout(10, TimeUnit.SECONDS).join();
+        };
+
+        pacer.awaitTurn();
+
+        assertThat(isPacing).isCompletedWithValue(true);
     }
 
     @Test
