@@ -178,14 +178,14 @@ public final class FileLogStore implements LogStore {
         Path partitions = dataDir.resolve(PARTITIONS);
         boolean empty = disk.list(partitions).isEmpty();
         Optional<Disk.FileSystemSync> fileSystem = empty ? Optional.empty() : disk.fileSystemSync(dataDir);
-        long lastSequence =
+        JournalReplay.End end =
                 JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, fileSystem.isEmpty());
         if (fileSystem.isPresent()) {
             try (Disk.FileSystemSync all = fileSystem.get()) {
                 all.sync();
             }
         }
-        journal.forgetReplayed(lastSequence);
+        journal.forgetReplayed(end);
         return empty || fileSystem.isPresent();
     }
 

@@ -85,9 +85,9 @@ public final class SimulatedLogs {
                 sessionIds,
                 failure,
                 this::onSyncFailed);
-        long lastSequence = JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, false);
+        JournalReplay.End end = JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, false);
         disk.fileSystemSync(dataDir).orElseThrow().sync();
-        journal.forgetReplayed(lastSequence);
+        journal.forgetReplayed(end);
         this.services = new LogServices(
                 disk,
                 DiskSpace.all(disk, dataDir),

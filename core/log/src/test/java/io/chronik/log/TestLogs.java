@@ -183,10 +183,10 @@ public final class TestLogs {
     /// As a new process, before it opens logs.
     public void begin() throws IOException {
         services = services(services.options());
-        long lastSequence = JournalReplay.run(
+        JournalReplay.End end = JournalReplay.run(
                 disk, dataDir.resolve(CommitJournal.FILE), dataDir.resolve("partitions"), !foundDurable);
         if (foundDurable) disk.fileSystemSync(dataDir).orElseThrow().sync();
-        services.journal().forgetReplayed(lastSequence);
+        services.journal().forgetReplayed(end);
     }
 
     public PartitionLog open(TopicIdPartition id, LogSettings settings) throws IOException {

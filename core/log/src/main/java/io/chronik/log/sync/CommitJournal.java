@@ -6,7 +6,6 @@ import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.TailWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,7 +36,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// - A half is overwritten only after all segment files that it covers are fsynced. If that is still in progress
 ///   when the active half fills up, the syncer thread waits.
-/// - Those segment files stay open until they are fsynced, because Linux reports a failed write-back reliably only
+/// - No write replaces the newest record or one that it needs, because a torn write leaves no newer one. A record
+///   that needs the other half leaves a page free behind it, for an empty record that does not.
+/// - Covered segment files stay open until they are fsynced, because Linux reports a failed write-back reliably only
 ///   to a descriptor that was open at the time.
 /// - A record may be replayed until a later record declares it unnecessary (`neededFrom`). Replaying it over a
 ///   truncated or replaced file would bring old bytes back. A log must therefore call [#forget] before it
@@ -109,6 +110,9 @@ public final class CommitJournal implements AutoCloseable {
     private long nextSequence;
     private long resets;
 
+    /// The first record that the newest one needs.
+    private long declaredFrom;
+
     private enum State {
         NOT_CREATED,
         BEING_CREATED,
@@ -156,8 +160,8 @@ public final class CommitJournal implements AutoCloseable {
 
     /// Writes a reset after replay has made the previous process's records durable, so that they are never replayed
     /// again.
-    public synchronized void forgetReplayed(long lastSequence) throws IOException {
-        if (disk.exists(path())) open(lastSequence);
+    public synchronized void forgetReplayed(JournalReplay.End end) throws IOException {
+        if (disk.exists(path())) open(end);
     }
 
     /// Whether records can be written. The first call starts creating the file in the background.
@@ -188,9 +192,9 @@ public final class CommitJournal implements AutoCloseable {
         try {
             boolean found = disk.exists(path());
             if (!found) space.create(2 * halfBytes);
-            long lastSequence = found ? JournalReplay.lastSequence(disk, path()) : 0;
+            JournalReplay.End end = found ? JournalReplay.end(disk, path()) : JournalReplay.End.EMPTY;
             synchronized (this) {
-                if (state == State.BEING_CREATED) open(lastSequence);
+                if (state == State.BEING_CREATED) open(end);
             }
         } catch (IOException e) {
             LOG.atWarn()
@@ -204,11 +208,14 @@ public final class CommitJournal implements AutoCloseable {
     }
 
     /// Opens the file and writes a reset with the next sequence number. A file of the wrong size is then deleted.
-    private void open(long lastSequence) throws IOException {
-        nextSequence = lastSequence + 1;
+    private void open(JournalReplay.End end) throws IOException {
+        nextSequence = end.lastSequence() + 1;
         session = sessionIds.getAsLong();
         file = disk.openUncached(path());
         buffer = ByteBuffer.allocateDirect(2 * JournalRecord.PAGE_BYTES).alignedSlice(JournalRecord.PAGE_BYTES);
+        // The first page may hold records that are needed until there is a newer reset.
+        if (end.freePosition() > 0)
+            stopOnFailure(() -> placeAt(beginReset(), end.freePosition()).run());
         writeReset();
         state = State.READY;
         if (disk.size(path()) == 2L * halfBytes) return;
@@ -240,12 +247,7 @@ public final class CommitJournal implements AutoCloseable {
             }
         }
         if (parts.isEmpty()) return others;
-        try {
-            writeRecord(parts);
-        } catch (IOException | RuntimeException e) {
-            failure.compareAndSet(null, e);
-            throw e;
-        }
+        writeRecord(parts);
         for (SyncTask task : taken) task.onJournaled();
         return others;
     }
@@ -259,11 +261,16 @@ public final class CommitJournal implements AutoCloseable {
             awaitSyncing();
             if (state == State.READY && half == halves[active]) switchHalves();
         }
-        return state == State.READY && recordBytes <= halfBytes;
+        return state == State.READY && fits(recordBytes);
     }
 
     private boolean isFull(int recordBytes, List<SyncTask> tasks) {
-        return halves[active].usedBytes + recordBytes > halfBytes || !halves[active].canCover(tasks, maxSegments);
+        return !fits(recordBytes) || !halves[active].canCover(tasks, maxSegments);
+    }
+
+    private boolean fits(int recordBytes) {
+        int reservedBytes = halves[1 - active].unsynced().isEmpty() ? 0 : JournalRecord.PAGE_BYTES;
+        return halves[active].usedBytes + recordBytes + reservedBytes <= halfBytes;
     }
 
     /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
@@ -282,15 +289,27 @@ public final class CommitJournal implements AutoCloseable {
     }
 
     private void writeRecord(List<JournalPart> parts) throws IOException {
-        fill(buffer, format, parts);
-        place(buffer).run();
+        stopOnFailure(() -> {
+            fill(buffer, format, parts);
+            place(buffer).run();
+        });
+    }
+
+    private void stopOnFailure(SyncStrategy.Write write) throws IOException {
+        try {
+            write.run();
+        } catch (IOException | RuntimeException | Error e) {
+            failure.compareAndSet(null, e);
+            throw e;
+        }
     }
 
     private void fill(ByteBuffer target, JournalRecord.Format as, List<JournalPart> parts) throws IOException {
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
+        declaredFrom = neededFrom();
         JournalRecord.begin(
-                target, as, session, nextSequence, neededFrom(), writes.unfinishedBefore(nextSequence), parts.size());
+                target, as, session, nextSequence, declaredFrom, writes.unfinishedBefore(nextSequence), parts.size());
         for (JournalPart part : parts) JournalRecord.add(target, part);
         for (JournalPart part : parts) {
             part.segment().file().read(part.from(), part.to(), target);
@@ -321,24 +340,16 @@ public final class CommitJournal implements AutoCloseable {
         }
         long sequence = nextSequence;
         ByteBuffer target = writes.bufferFor(sequence);
-        try {
-            fill(target, JournalRecord.Format.OVERLAPPED, parts);
-        } catch (IOException | RuntimeException e) {
-            failure.compareAndSet(null, e);
-            throw e;
-        }
+        stopOnFailure(() -> fill(target, JournalRecord.Format.OVERLAPPED, parts));
         SyncStrategy.Write write = place(target);
         writes.onBegun(sequence);
         tasks.forEach(SyncTask::onJournalWriteBegun);
         return Optional.of(() -> {
             try {
-                write.run();
-            } catch (IOException | RuntimeException | Error e) {
-                failure.compareAndSet(null, e);
+                stopOnFailure(write);
+            } finally {
                 onEnded(sequence);
-                throw e;
             }
-            onEnded(sequence);
         });
     }
 
@@ -354,12 +365,16 @@ public final class CommitJournal implements AutoCloseable {
 
     /// Gives the record in `filled` the next sequence number's place, and returns its write.
     private SyncStrategy.Write place(ByteBuffer filled) throws IOException {
+        JournalHalf half = halves[active];
+        SyncStrategy.Write write = placeAt(filled, (long) active * halfBytes + half.usedBytes);
+        half.usedBytes += filled.limit();
+        return write;
+    }
+
+    private SyncStrategy.Write placeAt(ByteBuffer filled, long position) throws IOException {
         DiskFile open = file;
         if (open == null) throw new IOException("the commit journal is closed");
-        JournalHalf half = halves[active];
-        long position = (long) active * halfBytes + half.usedBytes;
         JournalRecord.finish(filled, open.alignmentBytes(), position);
-        half.usedBytes += filled.limit();
         nextSequence++;
         return () -> {
             open.write(filled, position);
@@ -371,22 +386,25 @@ public final class CommitJournal implements AutoCloseable {
 
     private void switchWhenOld(long sinceTurn) {
         background.after(MAX_AGE_MS, () -> {
-            synchronized (this) {
-                try {
-                    if (turn == sinceTurn) await(writes::areInProgress);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-                if (turn != sinceTurn || state != State.READY) return;
-                if (syncing) switchWhenOld(sinceTurn);
-                else switchHalves();
+            try {
+                onOld(sinceTurn);
+            } catch (IOException | RuntimeException e) {
+                onSyncFailed.accept(e);
             }
         });
     }
 
+    private synchronized void onOld(long sinceTurn) throws IOException {
+        if (turn == sinceTurn) await(writes::areInProgress);
+        if (turn != sinceTurn || state != State.READY || failure.get() != null) return;
+        if (syncing) switchWhenOld(sinceTurn);
+        else switchHalves();
+    }
+
     /// Switches to the other half, and fsyncs the segment files of this one in the background.
-    private void switchHalves() {
+    private void switchHalves() throws IOException {
         JournalHalf full = halves[active];
+        if (declaredFrom < full.neededFrom) writeRecord(List.of());
         turn();
         syncing = true;
         int fileBytes = 2 * halfBytes;
@@ -482,14 +500,14 @@ public final class CommitJournal implements AutoCloseable {
     private void writeReset() throws IOException {
         if (halves[active].usedBytes + JournalRecord.PAGE_BYTES > halfBytes) turn();
         halves[active].neededFrom = nextSequence;
-        try {
-            JournalRecord.begin(buffer, format, session, nextSequence, nextSequence, 0, 0);
-            place(buffer).run();
-        } catch (IOException | RuntimeException e) {
-            failure.compareAndSet(null, e);
-            throw e;
-        }
+        stopOnFailure(() -> place(beginReset()).run());
         resets++;
+    }
+
+    private ByteBuffer beginReset() {
+        declaredFrom = nextSequence;
+        JournalRecord.begin(buffer, format, session, nextSequence, declaredFrom, 0, 0);
+        return buffer;
     }
 
     /// Call after all logs are closed. Fsyncs the covered segment files and writes a reset. Sets `failure` if that

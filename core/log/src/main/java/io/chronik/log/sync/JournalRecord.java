@@ -18,9 +18,9 @@ import org.apache.kafka.common.Uuid;
 ///
 /// `session` is a random number per process. `sequence` grows by one with each record, also across restarts.
 /// `needed from` is the first record that still had to be replayed when this one was written: the files of all
-/// earlier records are fsynced, and may have been truncated since. A record without parts is a reset, and its
-/// `needed from` is its own sequence number. `unfinished` is the number of records directly before this one that were
-/// not known to be durable when it was written.
+/// earlier records are fsynced, and may have been truncated since. A record without parts only advances
+/// `needed from`: to its own sequence number in a reset, or to the start of its half. `unfinished` is the number of
+/// records directly before this one that were not known to be durable when it was written.
 record JournalRecord(long session, long sequence, long neededFrom, int unfinished, int sizeBytes, List<Entry> entries) {
     static final int PAGE_BYTES = Disk.PAGE_BYTES;
     private static final int HEADER_BYTES = 44;

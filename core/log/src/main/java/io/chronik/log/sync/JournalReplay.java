@@ -40,6 +40,11 @@ public final class JournalReplay {
     /// The records with a wrong checksum. Most are partly overwritten, and no longer needed.
     private final List<Found> corrupt = new ArrayList<>();
 
+    /// Where a journal ends: its highest sequence number, and the position of a page that replay does not need.
+    public record End(long lastSequence, long freePosition) {
+        static final End EMPTY = new End(0, 0);
+    }
+
     /// A valid record and its position in the journal.
     private record Found(long at, JournalRecord record) {}
 
@@ -64,21 +69,21 @@ public final class JournalReplay {
     }
 
     /// Call before any log of the directory is opened. With `syncs`, each written file is fsynced; otherwise the
-    /// caller must sync the file system. Returns the [#lastSequence].
-    public static long run(Disk disk, Path path, Path partitions, boolean syncs) throws IOException {
-        if (!disk.exists(path)) return 0;
+    /// caller must sync the file system.
+    public static End run(Disk disk, Path path, Path partitions, boolean syncs) throws IOException {
+        if (!disk.exists(path)) return End.EMPTY;
         try (DiskFile journal = disk.open(path, false)) {
             JournalReplay replay = new JournalReplay(disk, journal, syncs);
             List<Found> records = replay.records();
             if (!records.isEmpty()) replay.run(records, partitions);
-            return lastSequence(records);
+            return replay.end(records);
         }
     }
 
-    /// The highest sequence number in the journal, or 0 if it has no valid record.
-    static long lastSequence(Disk disk, Path path) throws IOException {
+    static End end(Disk disk, Path path) throws IOException {
         try (DiskFile journal = disk.open(path, false)) {
-            return lastSequence(new JournalReplay(disk, journal, false).records());
+            JournalReplay replay = new JournalReplay(disk, journal, false);
+            return replay.end(replay.records());
         }
     }
 
@@ -92,8 +97,12 @@ public final class JournalReplay {
         }
     }
 
-    private static long lastSequence(List<Found> records) {
-        return records.isEmpty() ? 0 : records.getLast().record.sequence();
+    /// The page after the newest record is free, because a record that ends its half does not need the other one.
+    private End end(List<Found> records) {
+        if (records.isEmpty()) return End.EMPTY;
+        Found newest = records.getLast();
+        long nextPage = Math.ceilDiv(newest.at + newest.record.sizeBytes(), Disk.PAGE_BYTES) * Disk.PAGE_BYTES;
+        return new End(newest.record.sequence(), nextPage + Disk.PAGE_BYTES <= sizeBytes ? nextPage : 0);
     }
 
     private void replay(List<Found> records, Path partitions) throws IOException {

@@ -62,7 +62,7 @@ final class TailMutants {
                     "a record's checksum is for another position",
                     "CommitJournal",
                     "open.alignmentBytes(), position)",
-                    "open.alignmentBytes(), half.usedBytes)",
+                    "open.alignmentBytes(), halves[active].usedBytes)",
                     8L),
             mutant("an unread log drops unwritten bytes", "Tail", "Math.min(position, writtenTo)", "position"),
             mutant("a lent chunk is reused", "TailChunks", "users.decrementAndGet() == 0", "users.getAndSet(0) > 0"),
