@@ -13,6 +13,9 @@ final class OverlapPolicy {
     /// On a faster disk, handing a write to another thread costs about as much as it saves.
     private static final long SLOW_NS = 500_000;
 
+    /// A slow disk has at most this many faster writes in a window.
+    private static final int FAST_WRITES = 2;
+
     private static final double QUEUED_FACTOR = 1.3;
     private static final int PAUSE_WINDOWS = 32;
 
@@ -33,7 +36,8 @@ final class OverlapPolicy {
         Arrays.sort(durationsNs);
         long medianNs = durationsNs[WINDOW_WRITES / 2];
         unqueuedNs = writes == 1 ? medianNs : Math.min(unqueuedNs, medianNs);
-        if (unqueuedNs < SLOW_NS) writes = 1;
+        // Waiting for a CPU makes most writes to a fast disk look slow, but not all.
+        if (durationsNs[FAST_WRITES] < SLOW_NS) writes = 1;
         else if (medianNs > QUEUED_FACTOR * unqueuedNs) {
             writes--;
             pausedWindows = PAUSE_WINDOWS;

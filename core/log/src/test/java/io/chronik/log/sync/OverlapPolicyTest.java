@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +21,14 @@ class OverlapPolicyTest {
         }
 
         assertThat(uses.get(expected)).isGreaterThan(45_000);
+    }
+
+    @Test
+    void aFastDiskOnABusyMachineIsNotTakenForASlowOne() {
+        OverlapPolicy policy = new OverlapPolicy();
+        for (int i = 0; i < 1_000; i++) {
+            policy.onWritten(i % 10 == 0 ? 150_000 : 900_000);
+            assertThat(policy.writes()).isEqualTo(1);
+        }
     }
 }
