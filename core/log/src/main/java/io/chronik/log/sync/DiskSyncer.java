@@ -2,11 +2,14 @@ package io.chronik.log.sync;
 
 /// Group commit: makes the appends of all partitions in a data directory durable. It takes every client that has
 /// requested a sync, syncs them together, and notifies each one. The next group forms while the current one is
-/// being synced, so there is no timer and nothing to tune. A failed fsync is fatal; see [Listener#onSyncFailed].
+/// being synced, so the disk's latency sizes it. A failed fsync is fatal; see [Listener#onSyncFailed].
 public interface DiskSyncer extends AutoCloseable {
     /// Requests that everything `client`'s log has written so far becomes durable. Any thread; never blocks. A
     /// repeated request before the next group commit starts has no effect.
     void requestSync(Client client);
+
+    /// From now on, frequent small group commits may be delayed and combined while the CPUs are short.
+    default void allowSpacing() {}
 
     /// Completes the requested syncs and stops the threads. Idempotent.
     @Override

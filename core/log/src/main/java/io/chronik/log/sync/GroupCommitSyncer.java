@@ -1,6 +1,7 @@
 package io.chronik.log.sync;
 
 import io.chronik.base.Wakeups;
+import io.chronik.log.disk.CpuWait;
 import io.chronik.log.disk.ShortTimeSlice;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,8 @@ public final class GroupCommitSyncer implements DiskSyncer {
     /// Guarded by itself.
     private final Set<Client> waiting = new LinkedHashSet<>();
 
+    private volatile @Nullable CommitSpacing spacing;
+
     private volatile boolean closing;
     private volatile boolean failed;
     private long groupCommits;
@@ -68,6 +72,11 @@ public final class GroupCommitSyncer implements DiskSyncer {
     @Override
     public void requestSync(Client client) {
         requests.get().add(client);
+    }
+
+    @Override
+    public void allowSpacing() {
+        if (spacing == null) spacing = new CommitSpacing(CpuWait::ofThisThreadNs);
     }
 
     /// The requests of one thread's current batch.
@@ -120,7 +129,8 @@ public final class GroupCommitSyncer implements DiskSyncer {
         long beginNs = System.nanoTime();
         List<SyncTask> tasks = new ArrayList<>(clients.size());
         for (Client client : clients) tasks.add(client.syncTask());
-        SyncStrategy.Write write = strategy.begin(tasks).orElse(null);
+        long spacingNs = spacingNs(tasks, beginNs);
+        SyncStrategy.Write write = spacingNs > 0 ? null : strategy.begin(tasks).orElse(null);
         if (write != null) {
             overlapped.begin(beginNs, write, () -> {
                 tasks.forEach(SyncTask::onJournaled);
@@ -130,13 +140,20 @@ public final class GroupCommitSyncer implements DiskSyncer {
             listener.onGroupCommitBegun(beginNs);
             strategy.sync(tasks);
             end(clients, tasks, beginNs);
-            pause(strategy.gatherNs());
+            pause(Math.max(strategy.gatherNs(), beginNs + spacingNs - System.nanoTime()));
         }
         if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
     }
 
+    private long spacingNs(List<SyncTask> tasks, long nowNs) {
+        CommitSpacing policy = spacing;
+        if (policy == null) return 0;
+        policy.onCommit(tasks.size(), SyncTask.bytesOf(tasks), nowNs);
+        return policy.spacingNs();
+    }
+
     private void pause(long durationNs) {
-        if (durationNs == 0) return;
+        if (durationNs <= 0) return;
         long endNs = System.nanoTime() + durationNs;
         for (long leftNs = durationNs; leftNs > 0; leftNs = endNs - System.nanoTime())
             LockSupport.parkNanos(this, leftNs);

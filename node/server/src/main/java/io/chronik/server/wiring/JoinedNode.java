@@ -77,6 +77,7 @@ public record JoinedNode(
                 resources.store().useNewestFormats();
             if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.FAULT_TOLERANCE)
                 resources.store().allowOverlappedCommits();
+            if (delta.after().nodes().size() > 1) resources.store().syncer().allowSpacing();
         });
         metadata.addListener(replicas.throttles());
         metadata.addListener(new IgnoredSettingsLog(LOG::warn));
