@@ -2,50 +2,40 @@ package io.chronik.bench;
 
 import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
-import io.chronik.bench.cases.VolumeRun;
 import io.chronik.bench.load.app.WarmUpLimits;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// How long the runs of the cases `app-*` take. Each command has its own defaults.
+/// How long the runs of the cases `app-*` and `volume-*` take. Each command has its own defaults.
 final class ApplicationOptions {
-    /// What a warm-up writes to a volume takes memory.
-    private static final int MAX_VOLUME_WARM_UP_SECONDS = 15;
-
     @Option(
             names = "--app-seconds",
-            description = "Shortens the measured part of app-* runs to this, and the backlog in proportion. The tables"
-                    + " mark such runs. A full run takes 60 s, or 10 s at full speed (default: ${DEFAULT-VALUE}).")
-    private double maxSeconds;
+            description = "The measured part of app-* and volume-* runs, instead of each case's own.")
+    private @Nullable Double seconds;
 
     @Option(
             names = "--app-warm-up-seconds",
-            description = "Longest wait for the JIT compilers before a broker's first app-* run, for each node."
-                    + " Later cases wait a quarter of it (default: ${DEFAULT-VALUE}).")
+            description = "Longest wait for the JIT compilers of a new broker, for each node."
+                    + " Later cases wait a fifth of it (default: ${DEFAULT-VALUE}).")
     private int maxWarmUpSeconds;
 
-    ApplicationOptions(double maxSeconds, int maxWarmUpSeconds) {
-        this.maxSeconds = maxSeconds;
+    ApplicationOptions(@Nullable Double seconds, int maxWarmUpSeconds) {
+        this.seconds = seconds;
         this.maxWarmUpSeconds = maxWarmUpSeconds;
     }
 
     boolean isValid() {
-        return maxSeconds > 0 && maxWarmUpSeconds > 0;
+        return (seconds == null || seconds > 0) && maxWarmUpSeconds > 0;
     }
 
-    double maxSeconds() {
-        return maxSeconds;
+    int coldWarmUpSeconds(Case.App app) {
+        return app.nodes() * maxWarmUpSeconds;
     }
 
-    VolumeRun run(Case.OnVolume load) {
-        return new VolumeRun(load, Math.min(maxWarmUpSeconds, MAX_VOLUME_WARM_UP_SECONDS), maxSeconds);
-    }
-
-    /// `round` counts the runs of the case on one broker, from 0.
-    ApplicationRun run(Case.App app, boolean coldBroker, int round) {
-        int limit = app.nodes() * maxWarmUpSeconds;
-        WarmUpLimits warmUp;
-        if (coldBroker) warmUp = WarmUpLimits.coldBroker(limit);
-        else warmUp = round == 0 ? WarmUpLimits.newLoad(limit) : WarmUpLimits.repeatedRun(limit);
-        return new ApplicationRun(app, warmUp, maxSeconds);
+    /// `isFirst`: the broker has not just run this load.
+    ApplicationRun run(Case.App app, boolean isFirst) {
+        int limit = coldWarmUpSeconds(app);
+        WarmUpLimits warmUp = isFirst ? WarmUpLimits.newLoad(limit / 5.0) : WarmUpLimits.repeatedRun(limit);
+        return new ApplicationRun(app, seconds == null ? app.seconds() : seconds, warmUp, isFirst);
     }
 }

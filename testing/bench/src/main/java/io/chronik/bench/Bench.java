@@ -23,7 +23,6 @@ import picocli.CommandLine.ParameterException;
             QuickCommand.class,
             GuardCommand.class,
             RunCommand.class,
-            ProbeCommand.class,
             MicroCommand.class,
             TableCommand.class,
             ListCommand.class
@@ -34,7 +33,7 @@ import picocli.CommandLine.ParameterException;
             "Examples:",
             "  ./chronik bench quick",
             "  ./chronik bench list",
-            "  ./chronik bench compare --case 'sync-*' --pairs 3 --no-save",
+            "  ./chronik bench compare --case 'app-full-*' --pairs 3 --no-save",
             "  ./chronik bench run --bootstrap localhost:9092 --case sync-64-on-1"
         })
 public final class Bench {

@@ -2,22 +2,20 @@ package io.chronik.bench;
 
 import io.chronik.bench.broker.Directories;
 import io.chronik.bench.broker.KafkaRecipe;
-import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.cases.Queries;
 import io.chronik.bench.cases.Tiers;
-import io.chronik.bench.probe.DiskProbe;
-import io.chronik.bench.probe.MachineProbe;
+import io.chronik.bench.load.Metric;
+import io.chronik.bench.machine.DiskProbe;
 import io.chronik.bench.report.Pages;
 import io.chronik.bench.report.Results;
 import io.chronik.bench.report.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,25 +33,24 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         mixinStandardHelpOptions = true,
-        description = "Alternates Chronik, Kafka and Kafka with fsync, all with the same clients and loads.",
+        description = "Alternates Chronik and Kafka with the same clients and loads. The cases on the page are saved in"
+                + " testing/bench/results.json: they complete the results of the same commit, and"
+                + " replace those of another.",
         footer = {
             "",
             "Examples:",
-            "  ./chronik bench compare                                 everything, about eight hours",
-            "  ./chronik bench compare --case 'app-*' --app-seconds 15",
-            "  ./chronik bench compare --case 'sync-*' --pairs 3 --no-save",
-            "  ./chronik bench compare --case start-stop --only chronik --no-save"
+            "  ./chronik bench compare                                 the page, about 45 minutes",
+            "  ./chronik bench compare --case 'queue-*-on-8'",
+            "  ./chronik bench compare --case 'app-full-*' --pairs 3 --no-save",
+            "  ./chronik bench compare --case start-stop --only chronik"
         })
 final class CompareCommand implements Callable<Integer> {
-    private static final DateTimeFormatter STAMP =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
     private static final List<String> HEAP_VARIABLES = List.of("CHRONIK_HEAP_OPTS", "KAFKA_HEAP_OPTS");
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--case", description = "Names or globs; all of them without. May be repeated.")
+    @Option(names = "--case", description = "Names or globs; those on the page without. May be repeated.")
     private List<String> cases = new ArrayList<>();
 
     @Option(names = "--pairs", description = "Runs of each broker and case (default: ${DEFAULT-VALUE}).")
@@ -61,21 +58,27 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
-            description = "Measured part of each run, except in app-* (default: ${DEFAULT-VALUE}).")
+            description = "Measured part of each run, except in app-* and volume-* (default: ${DEFAULT-VALUE}).")
     private double seconds = 2;
 
     @Mixin
-    private ApplicationOptions applications = new ApplicationOptions(ApplicationRun.FULL_SECONDS, 40);
+    private ApplicationOptions applications = new ApplicationOptions(null, 25);
 
     @Option(
             names = "--faults",
             description = "How often each kind of fault happens to Chronik (default: ${DEFAULT-VALUE}).")
-    private int faults = 20;
+    private int faults = 5;
 
     @Option(
             names = "--kafka-faults",
             description = "How often to Kafka, which needs up to 40 s each (default: ${DEFAULT-VALUE}).")
-    private int kafkaFaults = 4;
+    private int kafkaFaults = 1;
+
+    @Option(
+            names = "--reference-runs",
+            description =
+                    "Kafka's runs in the volume cases whose targets do not depend on it (default: ${DEFAULT-VALUE}).")
+    private int referenceRuns = 1;
 
     @Option(
             names = "--quiet-minutes",
@@ -96,14 +99,10 @@ final class CompareCommand implements Callable<Integer> {
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
 
-    @Option(names = "--only", description = "Only these of chronik, kafka, kafka-fsync. May be repeated.")
-    private List<String> only = new ArrayList<>();
-
     @Option(
-            names = "--warm-pages",
-            description =
-                    "Gives every broker memory pages that were in use until just now; see testing/bench/RESULTS.md.")
-    private boolean warmPages;
+            names = "--only",
+            description = "Only these of chronik, kafka, kafka-fsync. May be repeated. Implies --no-save.")
+    private List<String> only = new ArrayList<>();
 
     @Option(names = "--no-save", description = "Print only: no result file, no change to the pages.")
     private boolean unsaved;
@@ -113,22 +112,20 @@ final class CompareCommand implements Callable<Integer> {
         List<Case> selected = selected();
         Files.createDirectories(work);
         Directories.delete(work.resolve("logs"));
-        String stamp = STAMP.format(Instant.now());
-        Results results = new Results(facts(stamp));
-        if (!unsaved) results.addLimits(MachineProbe.flat(MachineProbe.run(work)));
-        Path directory = Bench.home().resolve(warmPages ? "testing/bench/results/warm" : "testing/bench/results");
-        Path file = Files.createDirectories(directory).resolve(stamp + "-" + Bench.commit() + ".json");
-        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults, applications);
-        List<String> failures = new SideBySide(work, warmPages, plan, this::taking).measure(selected, results, () -> {
-            if (!unsaved) results.write(file);
+        Results results = new Results(facts());
+        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults, referenceRuns, applications);
+        List<String> failures = new SideBySide(work, plan, this::taking).measure(selected, results, each -> {
+            if (isSaved(each)) new Pages(Bench.home()).save(results, each.name());
         });
-        System.out.println(new Table(List.of(results)).renderMeasured());
-        if (!unsaved) {
-            new Pages(Bench.home()).rewrite();
-            System.out.println("written: " + Bench.home().relativize(file) + " and the tables");
-        }
+        System.out.println(new Table(results).render());
+        if (selected.stream().anyMatch(this::isSaved))
+            System.out.println("written: testing/bench/results.json, the tables and the chart");
         failures.forEach(System.out::println);
         return failures.isEmpty() ? 0 : 1;
+    }
+
+    private boolean isSaved(Case each) {
+        return !unsaved && only.isEmpty() && Cases.isOnPage(each.name());
     }
 
     private List<Case> selected() {
@@ -138,18 +135,27 @@ final class CompareCommand implements Callable<Integer> {
                 throw new ParameterException(
                         spec.commandLine(), "--only takes one of " + Cases.BROKERS + ", not " + broker);
         }
-        if (pairs < 1 || seconds <= 0 || faults < 1 || kafkaFaults < 1 || quietMinutes < 1 || !applications.isValid())
-            throw new ParameterException(
-                    spec.commandLine(), "--pairs, --faults, --kafka-faults and all durations must be more than 0");
+        if (pairs < 1
+                || seconds <= 0
+                || faults < 1
+                || kafkaFaults < 1
+                || referenceRuns < 1
+                || quietMinutes < 1
+                || !applications.isValid())
+            throw new ParameterException(spec.commandLine(), "all counts and durations must be more than 0");
         if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
         if (queryRecords < 10_000)
             throw new ParameterException(spec.commandLine(), "--query-records must be at least 10000");
-        if (!unsaved && HEAP_VARIABLES.stream().anyMatch(name -> System.getenv(name) != null))
+        List<Case> selected = Bench.selected(spec, Cases.all(quietMinutes, tiersGb, queryRecords), cases).stream()
+                .filter(each -> !cases.isEmpty() || Cases.isOnPage(each.name()))
+                .toList();
+        if (selected.stream().anyMatch(this::isSaved)
+                && HEAP_VARIABLES.stream().anyMatch(name -> System.getenv(name) != null))
             throw new ParameterException(
                     spec.commandLine(),
                     "the tables are for the default heap: add --no-save, or unset "
                             + String.join(" and ", HEAP_VARIABLES));
-        return Bench.selected(spec, Cases.all(quietMinutes, tiersGb, queryRecords), cases);
+        return selected;
     }
 
     private List<String> taking(List<String> brokers) {
@@ -158,17 +164,10 @@ final class CompareCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private Map<String, Object> facts(String stamp) throws IOException {
+    private Map<String, Object> facts() throws IOException {
         Map<String, Object> facts = Machine.facts(work);
-        facts.put("at", stamp);
+        facts.put("date", LocalDate.now(ZoneOffset.UTC).toString());
         facts.put("commit", Bench.commit());
-        facts.put("pairs", pairs);
-        facts.put("secondsOfARun", seconds);
-        facts.put("appSeconds", applications.maxSeconds());
-        facts.put("tiersGb", tiersGb);
-        facts.put("faults", faults);
-        facts.put("kafkaFaults", kafkaFaults);
-        facts.put("warmPages", warmPages);
         facts.put(
                 "chronik",
                 "the distribution of this commit, bin/chronik start with its defaults, --http off; for loads, no initial rebalance delay");
@@ -180,9 +179,7 @@ final class CompareCommand implements Callable<Integer> {
                 "threeNodes",
                 "--node-id and --cluster; Kafka: broker and controller in each process, settings "
                         + new TreeMap<>(KafkaRecipe.CLUSTER));
-        try (DiskProbe probe = new DiskProbe(work)) {
-            facts.put("fsyncMs", probe.fsyncMs());
-        }
+        facts.put(Metric.SYNCED_WRITE_MS, DiskProbe.syncedWriteMs(work));
         return facts;
     }
 }

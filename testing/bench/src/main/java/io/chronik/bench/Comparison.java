@@ -20,13 +20,20 @@ import java.util.Map;
 /// same one.
 final class Comparison {
     /// `pairs` runs of each broker, of `seconds`. What comes in series comes `faults` times for Chronik and
-    /// `kafkaFaults` times for Kafka, which takes ten times as long, spread over two rounds.
-    record Plan(int pairs, double seconds, int faults, int kafkaFaults, ApplicationOptions applications) {
+    /// `kafkaFaults` times for Kafka, which takes ten times as long, spread over two rounds. Where Kafka is
+    /// measured only for reference, it has at most `referenceRuns`.
+    record Plan(
+            int pairs,
+            double seconds,
+            int faults,
+            int kafkaFaults,
+            int referenceRuns,
+            ApplicationOptions applications) {
         private static final int SERIES_ROUNDS = 2;
 
         int rounds(Case each) {
             return switch (each) {
-                case Case.Load _, Case.App _, Case.OnVolume _ -> pairs;
+                case Case.Load _, Case.App _ -> pairs;
                 case Case.Lifecycle lifecycle -> Math.min(pairs, lifecycle.rounds());
                 case Case.Series _ -> Math.min(pairs, SERIES_ROUNDS);
             };
@@ -37,6 +44,13 @@ final class Comparison {
             int all = broker.equals(Cases.CHRONIK) ? faults : kafkaFaults;
             int rounds = rounds(series);
             return all * (round + 1) / rounds - all * round / rounds;
+        }
+
+        /// Which of `brokers` run in that round.
+        List<String> taking(Case each, List<String> brokers, int round) {
+            boolean forReference = each instanceof Case.App app && app.kind() == Case.App.Kind.KAFKA_FOR_REFERENCE;
+            if (!forReference || round < referenceRuns) return brokers;
+            return brokers.stream().filter(Cases.CHRONIK::equals).toList();
         }
 
         /// Who runs in a round, in order.
@@ -92,8 +106,9 @@ final class Comparison {
     }
 
     void measure(Case each, List<String> brokers) {
-        if (each instanceof Case.Load load && !Cases.isSustained(load.name())) warmUp(load, brokers);
-        for (int round = 0; round < plan.rounds(each); round++) round(each, Plan.order(brokers, round), round);
+        if (each instanceof Case.Load load) warmUp(load, brokers);
+        for (int round = 0; round < plan.rounds(each); round++)
+            round(each, Plan.order(plan.taking(each, brokers, round), round), round);
         finish(each);
     }
 
@@ -101,9 +116,13 @@ final class Comparison {
         for (String broker : brokersInOrder) run(each, broker, round);
     }
 
-    /// Frees the disk space of the backlogs.
     void finish(Case each) {
-        if (each instanceof Case.App app && app.hasBacklog()) fleet.discardAll();
+        try {
+            if (each instanceof Case.App app && app.hasBacklog()) fleet.deleteBacklogs();
+        } catch (RuntimeException e) {
+            System.out.println("the backlog was not deleted: " + Bench.rootMessage(e));
+            fleet.discardAll();
+        }
     }
 
     /// A short run of each that does not count: the clients' code for this load gets compiled, too.
@@ -122,13 +141,12 @@ final class Comparison {
             switch (each) {
                 case Case.Load load -> add(each, broker, fleet.load(broker, load, plan.seconds));
                 case Case.App app -> add(each, broker, fleet.application(broker, app, plan.applications, round));
-                case Case.OnVolume load -> add(each, broker, fleet.onVolumes(broker, plan.applications.run(load)));
                 case Case.Lifecycle lifecycle -> {
-                    fleet.pauseAll();
+                    fleet.discardAll();
                     add(each, broker, lifecycle.run().of(recipe(broker), work));
                 }
                 case Case.Series series -> {
-                    fleet.pauseAll();
+                    fleet.discardAll();
                     series.run()
                             .of(
                                     recipe(broker),
@@ -138,9 +156,12 @@ final class Comparison {
                 }
             }
         } catch (RuntimeException e) {
+            if (fleet.isClosed()) throw e;
             failures.add("FAILED " + each.name() + " " + broker + ": " + Bench.rootMessage(e));
             System.out.println(failures.getLast());
             results.add(each.name(), broker, Measured.NOTHING);
+            // The failure may have come from a paused broker that has died, or from a full volume.
+            fleet.discardAll();
         }
     }
 

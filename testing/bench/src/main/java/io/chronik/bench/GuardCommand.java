@@ -57,7 +57,7 @@ final class GuardCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
-            description = "Measured part of each run, except in app-* (default: ${DEFAULT-VALUE}).")
+            description = "Measured part of each run, except in app-* and volume-* (default: ${DEFAULT-VALUE}).")
     private double seconds = 1;
 
     @Option(
@@ -72,7 +72,7 @@ final class GuardCommand implements Callable<Integer> {
     private double tiersGb = Tiers.FULL_GB;
 
     @Mixin
-    private ApplicationOptions applications = new ApplicationOptions(2, 3);
+    private ApplicationOptions applications = new ApplicationOptions(2.0, 3);
 
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
@@ -88,8 +88,8 @@ final class GuardCommand implements Callable<Integer> {
         Results results = new Results(Map.of());
         Regressions losses = new Regressions(results);
         boolean lost = false;
-        try (Fleet fleet = new Fleet(recipes, work, false)) {
-            Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, faults, applications);
+        try (Fleet fleet = new Fleet(recipes, work)) {
+            Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, faults, pairs, applications);
             Comparison comparison = new Comparison(fleet, recipes, work, plan, results);
             // The order alternates across cases too, because a case may have only one pair.
             int allPairs = 0;

@@ -58,10 +58,10 @@ final class QuickCommand implements Callable<Integer> {
         Results results = new Results(Map.of("commit", Bench.commit()));
         // Only loads and starts: no faults.
         Comparison.Plan plan =
-                new Comparison.Plan(pairs, seconds, 0, 0, new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS));
-        List<String> failures = new SideBySide(work, false, plan, brokers -> List.of(Cases.CHRONIK, Cases.KAFKA))
-                .measure(selected, results, () -> {});
-        System.out.println(new HeadlineTable(List.of(results)).renderMeasured());
+                new Comparison.Plan(pairs, seconds, 0, 0, pairs, new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS));
+        List<String> failures = new SideBySide(work, plan, brokers -> List.of(Cases.CHRONIK, Cases.KAFKA))
+                .measure(selected, results, _ -> {});
+        System.out.println(new HeadlineTable(results).renderMeasured());
         failures.forEach(System.out::println);
         return failures.isEmpty() ? 0 : 1;
     }

@@ -1,10 +1,12 @@
 package io.chronik.bench;
 
+import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.MetadataPing;
 import io.chronik.bench.load.Target;
+import io.chronik.bench.load.app.WarmUpLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,18 +26,18 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Loads a broker that runs already, and prints the figures of each case. Every case makes a topic of its"
-                        + " own, reads back and counts what it wrote, and deletes the topic; only consume-2gib leaves its topic. The"
+                        + " own, reads back and counts what it wrote, and deletes the topic. The"
                         + " broker must speak plaintext, without authentication.",
         footer = {
             "",
             "Examples:",
             "  ./chronik bench run --bootstrap localhost:9092 --case sync-64-on-1",
-            "  ./chronik bench run --bootstrap localhost:9092 --pid 4711 --case 'produce-*'",
+            "  ./chronik bench run --bootstrap localhost:9092 --pid 4711 --case 'app-full-*'",
             "",
             "Exit code: 0 all cases were measured, 1 one failed, 2 called wrongly."
         })
 final class RunCommand implements Callable<Integer> {
-    private static final int MAX_WARM_UP_SECONDS = 10;
+    private static final WarmUpLimits WARM_UP = WarmUpLimits.newLoad(10);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -73,11 +75,8 @@ final class RunCommand implements Callable<Integer> {
         return switch (each) {
             case Case.Load load -> load.run().on(target, seconds);
             case Case.App app ->
-                new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS)
-                        .run(app.withoutExtra(), true, 0)
-                        .on(target, Bench.defaultWork());
-            case Case.Lifecycle _, Case.Series _, Case.OnVolume _ ->
-                throw new IllegalArgumentException(each.name() + " is not a load");
+                new ApplicationRun(app, seconds, WARM_UP, false).on(target, List.of(Bench.defaultWork()));
+            case Case.Lifecycle _, Case.Series _ -> throw new IllegalArgumentException(each.name() + " is not a load");
         };
     }
 
@@ -86,9 +85,9 @@ final class RunCommand implements Callable<Integer> {
         boolean named = !cases.isEmpty();
         List<Case> loads = Bench.selected(command(), Cases.all(), cases).stream()
                 .filter(each -> switch (each) {
-                    case Case.Load load -> !load.secured() && !load.cold() && (load.nodes() == 1 || named);
-                    case Case.App app -> !app.hasBacklog() && (app.nodes() == 1 || named);
-                    case Case.Lifecycle _, Case.Series _, Case.OnVolume _ -> false;
+                    case Case.Load load -> !load.secured();
+                    case Case.App app -> !app.isOnVolume() && (app.nodes() == 1 || named);
+                    case Case.Lifecycle _, Case.Series _ -> false;
                 })
                 .toList();
         if (loads.isEmpty())

@@ -11,21 +11,24 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// Unpacks this commit's distribution, measures cases with it and with Kafka, and cleans up. `brokers` selects
 /// which of a case's brokers take part.
-record SideBySide(Path work, boolean warmPages, Comparison.Plan plan, UnaryOperator<List<String>> brokers) {
+record SideBySide(Path work, Comparison.Plan plan, UnaryOperator<List<String>> brokers) {
     /// Adds what it sees to `results` and runs `afterEach` case. Returns what could not be measured, in words.
-    List<String> measure(List<Case> cases, Results results, Runnable afterEach) {
+    List<String> measure(List<Case> cases, Results results, Consumer<Case> afterEach) {
         Distribution distribution =
                 Distribution.unpack(Distribution.ofThisCheckout(), work).trained();
-        try (Fleet fleet = new Fleet(recipes(distribution, KafkaRecipe.STOPPED_BETWEEN_RUNS), work, warmPages)) {
+        try (Fleet fleet = new Fleet(recipes(distribution, KafkaRecipe.STOPPED_BETWEEN_RUNS), work)) {
             Comparison comparison = new Comparison(fleet, recipes(distribution, Map.of()), work, plan, results);
             comparison.rehearse();
             for (Case each : cases) {
+                long beginNs = System.nanoTime();
                 comparison.measure(each, brokers.apply(each.brokers()));
-                afterEach.run();
+                System.out.println(each.name() + " took " + Math.round((System.nanoTime() - beginNs) / 1e9) + " s");
+                afterEach.accept(each);
             }
             return comparison.failures();
         } finally {

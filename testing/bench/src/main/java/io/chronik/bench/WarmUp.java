@@ -8,7 +8,6 @@ import io.chronik.bench.load.RawProducers;
 import io.chronik.bench.load.RawProducers.Shape;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
@@ -30,12 +29,12 @@ final class WarmUp {
     /// Returns how many rounds it took.
     int run() {
         // The product: each of the rates has the same weight, however large it is.
-        return rounds(() -> raw(SINGLE_RECORDS) * raw(BATCHES) * produceAndConsume(1, 64 << 10, 5));
+        return rounds(() -> raw(SINGLE_RECORDS) * raw(BATCHES) * produceAndConsume());
     }
 
     /// Without the raw generator, which speaks neither TLS nor SASL.
     int runJavaClients() {
-        return rounds(() -> produceAndConsume(1, 64 << 10, 5));
+        return rounds(this::produceAndConsume);
     }
 
     private static int rounds(DoubleSupplier round) {
@@ -50,24 +49,6 @@ final class WarmUp {
         return rounds;
     }
 
-    /// On a cluster of `nodes`: small and large batches of the Java producer, with as many replicas. Twice as long as
-    /// this number of single nodes at most, and half of it at least: each compiles its own code on the same
-    /// processors, beside the load.
-    int runReplicated(int nodes) {
-        long leastNs = System.nanoTime() + nodes * LIMIT_NS;
-        long endNs = leastNs + nodes * LIMIT_NS;
-        Plateau plateau = new Plateau();
-        int rounds = 0;
-        boolean reached = false;
-        while (!reached && System.nanoTime() < endNs) {
-            boolean flat = plateau.isReachedWith(
-                    produceAndConsume(nodes, 16 << 10, 0) * produceAndConsume(nodes, 64 << 10, 5));
-            reached = flat && System.nanoTime() > leastNs;
-            rounds++;
-        }
-        return rounds;
-    }
-
     private double raw(Shape shape) {
         try (Topics topics = new Topics(target)) {
             String topic = topics.create(shape.partitions());
@@ -77,12 +58,10 @@ final class WarmUp {
         }
     }
 
-    private double produceAndConsume(int replicas, int batchBytes, int lingerMs) {
+    private double produceAndConsume() {
         try (Topics topics = new Topics(target)) {
-            String topic = replicas == 1
-                    ? topics.create(PARTITIONS)
-                    : topics.createReplicated(PARTITIONS, replicas, Map.of("min.insync.replicas", "2"));
-            JavaProducer producer = new JavaProducer(target, topic, 1024, batchBytes, lingerMs);
+            String topic = topics.create(PARTITIONS);
+            JavaProducer producer = new JavaProducer(target, topic, 1024, 64 << 10, 5);
             Measured produced = producer.asFastAsPossible(0, 1);
             Measured consumed = new JavaConsumer(target, topic, PARTITIONS).readAll(producer.acknowledged());
             topics.delete(topic);

@@ -27,10 +27,12 @@ public final class Directories {
         }
     }
 
-    /// Bytes of all files in it that are still there when it comes to them: a broker may be deleting.
+    /// The bytes of its files, while a broker may be deleting them. Indexes are left out, because Kafka's are sparse.
     public static long sizeBytes(Path directory) {
         long[] sum = {0};
-        visit(directory, (file, attributes) -> sum[0] += attributes.size());
+        visit(directory, (file, attributes) -> {
+            if (!file.toString().endsWith("index")) sum[0] += attributes.size();
+        });
         return sum[0];
     }
 

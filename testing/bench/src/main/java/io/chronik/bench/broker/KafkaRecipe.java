@@ -40,8 +40,13 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
     /// A node that is stopped between two runs must not be fenced for it; and what a run leaves is deleted before
     /// the next one, not a minute later in the middle of some other. Not for a node that is killed: with such a
     /// session its next start would be taken for a second node of the same number.
-    public static final Map<String, String> STOPPED_BETWEEN_RUNS =
-            Map.of("broker.session.timeout.ms", "3600000", "log.segment.delete.delay.ms", "1000");
+    public static final Map<String, String> STOPPED_BETWEEN_RUNS = Map.of(
+            "broker.session.timeout.ms",
+            "3600000",
+            "log.segment.delete.delay.ms",
+            "200",
+            "log.initial.task.delay.ms",
+            "1000");
 
     /// Syncs before it acknowledges.
     public static final Map<String, String> FSYNC = Map.of("log.flush.interval.messages", "1");

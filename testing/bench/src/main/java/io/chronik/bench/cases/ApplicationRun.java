@@ -1,6 +1,5 @@
 package io.chronik.bench.cases;
 
-import io.chronik.bench.cases.Case.App.Extra;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
 import io.chronik.bench.load.Target;
@@ -10,85 +9,97 @@ import io.chronik.bench.load.app.Backlog;
 import io.chronik.bench.load.app.WarmUpLimits;
 import io.chronik.bench.load.app.Workload;
 import io.chronik.bench.machine.DeviceFigures;
-import io.chronik.bench.probe.DiskProbe;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.chronik.bench.machine.DiskProbe;
+import io.chronik.bench.machine.Volume;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
 
-/// One run of an `app-*` load on a new topic, which is deleted afterwards. `maxSeconds` shortens the run, and the
-/// results then say so.
-public record ApplicationRun(Case.App app, WarmUpLimits warmUp, double maxSeconds) {
-    /// How long a run at a fixed rate lasts. No run is longer.
-    public static final int FULL_SECONDS = 60;
+/// One run of an application on a new topic, which is deleted afterwards.
+///
+/// @param isFirst whether the broker comes from another load
+public record ApplicationRun(Case.App app, double seconds, WarmUpLimits warmUp, boolean isFirst) {
+    /// A volume then takes about as long to read the backlog as a run lasts.
+    private static final long BACKLOG_BYTES_PER_SECOND = 100_000_000;
 
-    private static final int FULL_SPEED_SECONDS = 10;
-    private static final double FULL_BACKLOG_BYTES = 20e9;
+    /// A longer run at a fixed rate frees enough page cache to stall the disk in the next one.
+    private static final int SHORT_SECONDS = 10;
 
-    /// Chronik writes segment files late. By this time after the last record, it has written them.
-    private static final int DEFERRED_WRITES_SECONDS = 5;
+    /// For the file system, the journal, a warm-up, and the free space that a node keeps.
+    private static final int SPARE_GIB = 2;
 
-    /// Writes the backlog if the case needs one and the broker does not have it yet. `work` is on the broker's disk.
-    public void prepare(Target target, Path work) {
-        if (!app.hasBacklog() || Backlog.exists(target)) return;
-        long bytes = (long) (FULL_BACKLOG_BYTES * seconds() / FULL_SECONDS);
-        long freeBytes = work.toFile().getUsableSpace();
-        if (freeBytes < bytes + bytes / 4)
-            throw new IllegalStateException("a backlog of " + bytes / 1_000_000 + " MB needs a quarter more free disk"
-                    + " space than that, but " + work + " has " + freeBytes / 1_000_000 + " MB");
-        Backlog.write(target, bytes);
+    /// A single Kafka broker is ahead of its volume by the dirty pages.
+    private static final int DIRTY_GIB = 2;
+
+    /// The size of a volume that holds one run at its full bandwidth.
+    public int sizeGib(Volume.Profile profile) {
+        return SPARE_GIB
+                + (app.nodes() == 1 ? DIRTY_GIB : 0)
+                + (int) Math.ceil(profile.mibPerSecond() * seconds / 1024);
     }
 
-    /// `work` is on the broker's disk.
-    public Measured on(Target target, Path work) {
+    /// Runs the load without measuring it. Returns whether the JIT compilers became idle.
+    public boolean rehearse(Target target, double maxSeconds) {
+        return onNewTopic(
+                target, application -> application.warmUp(WarmUpLimits.newLoad(maxSeconds), this::syncVolumes));
+    }
+
+    /// Writes the backlog if the case needs one and the broker does not have it yet.
+    public void prepare(Target target) {
+        if (app.hasBacklog()) Backlog.write(target, (long) (BACKLOG_BYTES_PER_SECOND * seconds));
+    }
+
+    /// `disks` has a directory on the disk of each node.
+    public Measured on(Target target, List<Path> disks) {
+        if (!app.isOnVolume() && !app.workload().isFullSpeed() && (isFirst || seconds > SHORT_SECONDS))
+            DiskProbe.awaitSteady(disks.getFirst());
+        return onNewTopic(target, application -> {
+            var _ = application.warmUp(warmUp, this::syncVolumes);
+            Volume.Profile volume = app.volume();
+            if (volume == null) return application.measureWhile(Application.forSeconds(seconds));
+            if (app.hasBacklog()) return catchUp(target, application);
+            if (app.workload().isFullSpeed()) return untilOnDisk(application, volume, disks);
+            double writeMs = DiskProbe.syncedWriteMs(disks.getFirst());
+            return application.measureWhile(Application.forSeconds(seconds)).with(Metric.SYNCED_WRITE_MS, writeMs);
+        });
+    }
+
+    private <T> T onNewTopic(Target target, Function<Application, T> run) {
         Workload workload = app.workload();
-        if (!workload.isFullSpeed()) awaitSteadyDisk(work);
         try (Topics topics = new Topics(target)) {
-            String topic = createTopic(topics, workload);
+            String topic = workload.replicas() == 1
+                    ? topics.create(workload.partitions())
+                    : topics.createReplicated(workload.partitions(), workload.replicas(), Clusters.TWO_IN_SYNC);
             try (Application application = new Application(target, topic, workload)) {
-                if (app.extra() != Extra.DISK_WRITES) return measure(target, application);
-                DeviceFigures.sync();
-                double before = DeviceFigures.writtenBytes(work);
-                Measured measured = measure(target, application);
-                FirstContact.pause(DEFERRED_WRITES_SECONDS);
-                DeviceFigures.sync();
-                double written = DeviceFigures.writtenBytes(work) - before;
-                return measured.with(Metric.DISK_PER_LOG_BYTE, written / topics.sizeBytes(topic))
-                        .with(Metric.DISK_PER_PAYLOAD_BYTE, written / application.payloadBytes());
+                return run.apply(application);
             } finally {
                 topics.delete(topic);
             }
         }
     }
 
-    static String createTopic(Topics topics, Workload workload) {
-        return workload.replicas() == 1
-                ? topics.create(workload.partitions())
-                : topics.createReplicated(workload.partitions(), workload.replicas(), Clusters.TWO_IN_SYNC);
+    private void syncVolumes() {
+        if (app.isOnVolume()) DeviceFigures.sync();
     }
 
-    /// The page cache of the run before has just been freed, which must not count as this run's latency.
-    private static void awaitSteadyDisk(Path work) {
-        try (DiskProbe probe = new DiskProbe(work)) {
-            probe.awaitSteady();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private Measured catchUp(Target target, Application application) {
+        double quietMs =
+                application.measureWhile(Application.forSeconds(seconds)).get(Metric.ACK_P99_MS);
+        return Backlog.measureDuringCatchUp(target, application).with(Metric.QUIET_ACK_P99_MS, quietMs);
     }
 
-    private Measured measure(Target target, Application application) {
-        int warmUpSeconds = application.warmUp(warmUp, () -> {});
-        Measured measured = app.hasBacklog()
-                ? Backlog.measureDuringCatchUp(target, application)
-                : application.measureWhile(Application.forSeconds(seconds()));
-        return measured.with(Metric.WARM_UP_SECONDS, warmUpSeconds)
-                .with(Metric.SHARE_OF_FULL_RUN, seconds() / fullSeconds());
+    /// The time ends when everything is on the volumes. A broker without fsync would otherwise be measured by its page
+    /// cache.
+    private Measured untilOnDisk(Application application, Volume.Profile volume, List<Path> disks) {
+        double bytesBefore = writtenBytes(disks);
+        long payloadBefore = application.payloadBytes();
+        Measured measured = application.measureWhile(Application.forSeconds(seconds), DeviceFigures::sync);
+        double payloadBytes = (double) (application.payloadBytes() - payloadBefore) * disks.size();
+        return measured.with(Metric.DISK_PER_PAYLOAD_BYTE, (writtenBytes(disks) - bytesBefore) / payloadBytes)
+                .with(Metric.SHARE_OF_BANDWIDTH, measured.get(Metric.MIB_PER_SECOND) / volume.mibPerSecond());
     }
 
-    private double seconds() {
-        return Math.min(maxSeconds, fullSeconds());
-    }
-
-    private int fullSeconds() {
-        return app.workload().isFullSpeed() ? FULL_SPEED_SECONDS : FULL_SECONDS;
+    private static double writtenBytes(List<Path> disks) {
+        return disks.stream().mapToDouble(DeviceFigures::writtenBytes).sum();
     }
 }

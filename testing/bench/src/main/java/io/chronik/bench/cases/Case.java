@@ -8,6 +8,7 @@ import io.chronik.bench.machine.Volume;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// One measurement, made in the same way for every broker. `brokers` are the ones that it applies to.
 public sealed interface Case {
@@ -15,40 +16,40 @@ public sealed interface Case {
 
     List<String> brokers();
 
-    /// A load on a broker, or a cluster of `nodes`, that runs already. `seconds` is how long the measured part is meant
-    /// to take. `secured` ones need a broker that has listeners with TLS and with a login, too, and looks at rules;
-    /// `cold` ones one whose files are not in the page cache.
-    record Load(String name, List<String> brokers, int nodes, boolean secured, boolean cold, LoadRun run)
-            implements Case {
+    /// A load on one broker that runs already. `secured` ones need a broker with TLS, SASL and an authorizer.
+    record Load(String name, List<String> brokers, boolean secured, LoadRun run) implements Case {
         public Load {
             brokers = List.copyOf(brokers);
         }
 
-        public Load(String name, List<String> brokers, int nodes, LoadRun run) {
-            this(name, brokers, nodes, false, false, run);
-        }
-
         public Load(String name, List<String> brokers, LoadRun run) {
-            this(name, brokers, 1, run);
+            this(name, brokers, false, run);
         }
 
         static Load secured(String name, List<String> brokers, LoadRun run) {
-            return new Load(name, brokers, 1, true, false, run);
-        }
-
-        static Load cold(String name, List<String> brokers, LoadRun run) {
-            return new Load(name, brokers, 1, false, true, run);
+            return new Load(name, brokers, true, run);
         }
     }
 
     /// An application on a broker or cluster that runs already; see [ApplicationRun].
-    record App(String name, List<String> brokers, Workload workload, Extra extra) implements Case {
-        /// What is measured beside throughput, CPU time and latency.
-        public enum Extra {
-            NONE,
-            /// The bytes that the disk writes for each byte of log.
-            DISK_WRITES,
-            /// Another consumer reads a backlog from disk, and the run lasts until it has caught up.
+    ///
+    /// @param seconds how long the producer sends in a run
+    /// @param volume the model that each node writes to, or null for the local disk
+    record App(
+            String name,
+            List<String> brokers,
+            Workload workload,
+            int seconds,
+            Volume.@Nullable Profile volume,
+            Kind kind)
+            implements Case {
+        private static final int USUAL_SECONDS = 6;
+
+        public enum Kind {
+            PAIRED,
+            /// No target depends on Kafka, whose runs are slow, so it runs less often.
+            KAFKA_FOR_REFERENCE,
+            /// Each run goes on while another consumer reads a backlog from disk.
             CATCH_UP
         }
 
@@ -56,29 +57,32 @@ public sealed interface Case {
             brokers = List.copyOf(brokers);
         }
 
+        public App(String name, List<String> brokers, Workload workload) {
+            this(name, brokers, workload, USUAL_SECONDS, null, Kind.PAIRED);
+        }
+
+        App lasting(int runSeconds) {
+            return new App(name, brokers, workload, runSeconds, volume, kind);
+        }
+
+        App on(Volume.Profile profile) {
+            return new App(name, brokers, workload, seconds, profile, kind);
+        }
+
+        App as(Kind other) {
+            return new App(name, brokers, workload, seconds, volume, other);
+        }
+
         public int nodes() {
             return workload.replicas();
         }
 
+        public boolean isOnVolume() {
+            return volume != null;
+        }
+
         public boolean hasBacklog() {
-            return extra == Extra.CATCH_UP;
-        }
-
-        public App withoutExtra() {
-            return new App(name, brokers, workload, Extra.NONE);
-        }
-    }
-
-    /// An application on new brokers that have a volume each; see [VolumeRun].
-    record OnVolume(App app, Volume.Profile profile) implements Case {
-        @Override
-        public String name() {
-            return app.name();
-        }
-
-        @Override
-        public List<String> brokers() {
-            return app.brokers();
+            return kind == Kind.CATCH_UP;
         }
     }
 
@@ -98,7 +102,7 @@ public sealed interface Case {
         }
     }
 
-    /// See [Load].
+    /// See [Load]. `seconds` is how long the measured part is meant to take.
     interface LoadRun {
         Measured on(Target target, double seconds);
     }

@@ -53,7 +53,7 @@ final class LibrdkafkaFailovers {
             long beginNs = System.nanoTime();
             cluster.nodes().forEach(BrokerProcess::restart);
             application.awaitAcksAfter(beginNs + LAST_RESPONSES_NS);
-            return Measured.of(BusyClusters.ALL_AGAIN_SECONDS, (System.nanoTime() - beginNs) / 1e9);
+            return Measured.of(Metric.ALL_AGAIN_SECONDS, (System.nanoTime() - beginNs) / 1e9);
         });
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.bench.cases;
 
-import io.chronik.bench.load.BatchReader;
 import io.chronik.bench.load.JavaConsumer;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
@@ -25,61 +24,19 @@ final class Loads {
 
     /// Closed loop with the Java producer.
     static Case.LoadRun produce(int recordBytes, int batchBytes, int partitions) {
-        return produce(recordBytes, batchBytes, partitions, 1);
-    }
-
-    static Case.LoadRun produce(int recordBytes, int batchBytes, int partitions, int replicas) {
-        return (target, seconds) ->
-                onTopic(target, partitions, replicas, closedLoop(target, recordBytes, batchBytes, seconds));
-    }
-
-    /// `times` as long: so long that a broker that does not sync has to write what it gets, too. In runs of some
-    /// seconds it leaves that to afterwards, where nobody counts it.
-    static Case.LoadRun sustained(int times, int recordBytes, int batchBytes, int partitions, int replicas) {
-        return (target, seconds) -> onTopic(
-                target,
-                partitions,
-                replicas,
-                closedLoop(target, recordBytes, batchBytes, times * seconds),
-                BatchReader::readAll);
-    }
-
-    private static OnTopic closedLoop(Target target, int recordBytes, int batchBytes, double seconds) {
-        return topic -> {
+        return (target, seconds) -> onTopic(target, partitions, topic -> {
             JavaProducer producer = new JavaProducer(target, topic, recordBytes, batchBytes, LINGER_MS);
             Measured measured = producer.asFastAsPossible(WARM_UP_SECONDS, seconds);
-            return new Produced(measured, producer.acknowledged());
-        };
-    }
-
-    /// Open loop with the Java producer.
-    static Case.LoadRun latency(int rate, int recordBytes, int partitions, int replicas) {
-        return (target, seconds) -> onTopic(target, partitions, replicas, topic -> {
-            JavaProducer producer = new JavaProducer(target, topic, recordBytes, 16 << 10, 0);
-            Measured measured = producer.atRate(rate, WARM_UP_SECONDS, 2 * seconds);
             return new Produced(measured, producer.acknowledged());
         });
     }
 
     static Case.LoadRun raw(Shape shape) {
-        return (target, seconds) -> onTopic(target, shape.partitions(), 1, topic -> {
+        return (target, seconds) -> onTopic(target, shape.partitions(), topic -> {
             RawProducers producers = new RawProducers(target, topic, shape);
             Measured measured = producers.run(WARM_UP_SECONDS, seconds);
             return new Produced(measured, producers.acknowledgedRecords());
         });
-    }
-
-    static Case.LoadRun endToEnd(int rate) {
-        return (target, seconds) -> onTopic(target, 1, 1, topic -> {
-            int warmUp = (int) (rate * WARM_UP_SECONDS);
-            int records = (int) (rate * 2 * seconds);
-            Measured measured = new JavaConsumer(target, topic, 1).endToEnd(topic, rate, warmUp, records);
-            return new Produced(measured, warmUp + records);
-        });
-    }
-
-    static Case.LoadRun consume() {
-        return consume(UnaryOperator.identity());
     }
 
     /// Reads 2 GiB that lie in the page cache. `way` is that of the reader to the broker.
@@ -112,25 +69,14 @@ final class Loads {
         Produced run(String topic);
     }
 
-    private interface ReadBack {
-        void run(Topics topics, String topic, long expected);
-    }
-
     /// Afterwards the topic must have as many records as were acknowledged, and all of them are read back.
-    static Measured onTopic(Target target, int partitions, int replicas, OnTopic load) {
-        ReadBack consumer = (_, topic, expected) -> new JavaConsumer(target, topic, partitions).readAll(expected);
-        return onTopic(target, partitions, replicas, load, consumer);
-    }
-
-    private static Measured onTopic(Target target, int partitions, int replicas, OnTopic load, ReadBack readBack) {
+    static Measured onTopic(Target target, int partitions, OnTopic load) {
         try (Topics topics = new Topics(target)) {
-            String topic = replicas == 1
-                    ? topics.create(partitions)
-                    : topics.createReplicated(partitions, replicas, Clusters.TWO_IN_SYNC);
+            String topic = topics.create(partitions);
             try {
                 Produced produced = load.run(topic);
                 checkCount(topics.count(topic, partitions), produced.acknowledged);
-                readBack.run(topics, topic, produced.acknowledged);
+                new JavaConsumer(target, topic, partitions).readAll(produced.acknowledged);
                 return produced.measured;
             } finally {
                 topics.delete(topic);

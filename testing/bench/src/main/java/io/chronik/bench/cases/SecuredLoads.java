@@ -23,7 +23,7 @@ final class SecuredLoads {
     private SecuredLoads() {}
 
     static void addTo(List<Case> cases, List<String> brokers) {
-        String shape = Cases.produce(RECORD_BYTES, BATCH_BYTES >> 10, PARTITIONS);
+        String shape = "produce-1024b-64kib-12p";
         Case.LoadRun produce = Loads.produce(RECORD_BYTES, BATCH_BYTES, PARTITIONS);
         cases.add(Case.Load.secured(
                 "tls-" + shape, brokers, (target, seconds) -> produce.on(target.by(SecuredAccess.TLS), seconds)));
@@ -38,7 +38,6 @@ final class SecuredLoads {
         return Loads.onTopic(
                 target,
                 PARTITIONS,
-                1,
                 topic -> byTurns(
                         producer(target, topic), producer(target.by(SecuredAccess.LOGIN), topic), seconds, _ -> {}));
     }
@@ -47,7 +46,7 @@ final class SecuredLoads {
     /// user while there are none.
     private static Measured manyRules(Target target, double seconds) {
         Target user = target.by(SecuredAccess.LOGIN_UNDER_RULES);
-        return Loads.onTopic(target, PARTITIONS, 1, topic -> {
+        return Loads.onTopic(target, PARTITIONS, topic -> {
             Collection<AclBinding> others = UsersAndAcls.ofOthers(RULES, topic);
             try (UsersAndAcls rules = new UsersAndAcls(target)) {
                 rules.allowWriting(user, SecuredBroker.USER, topic);

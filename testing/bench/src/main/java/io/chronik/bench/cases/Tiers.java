@@ -59,9 +59,12 @@ public record Tiers(double gb) {
     private static final Map<String, String> COLD =
             Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
 
-    void addTo(List<Case> cases, List<String> brokers) {
+    Case uploadCase(List<String> brokers) {
+        return new Case.Lifecycle(UPLOAD, brokers, 1, onNode(this::upload));
+    }
+
+    void addOthersTo(List<Case> cases, List<String> brokers) {
         cases.add(new Case.Lifecycle(STORE_DOWN, brokers, 3, onNode(this::storeDown)));
-        cases.add(new Case.Lifecycle(UPLOAD, brokers, 3, onNode(this::upload)));
         cases.add(new Case.Lifecycle(COLD_READ, brokers, 3, onNode(this::coldRead)));
         cases.add(new Case.Lifecycle(SLOW_STORE, brokers, 1, Tiers::slowStore));
         cases.add(new Case.Lifecycle(JOIN, brokers, 1, this::join));
@@ -115,9 +118,10 @@ public record Tiers(double gb) {
     /// The node's CPU time from the first record until the last closed segment is uploaded. The first two turns warm
     /// up.
     private Measured upload(Setup setup, S3Server store) {
-        long bytes = 8 * segmentBytes();
+        long segmentBytes = Math.min(segmentBytes(), 64 * MIB);
+        long bytes = 8 * segmentBytes;
         Function<Boolean, Measured> turn = tiered -> {
-            String topic = setup.create(1, segmentBytes(), tiered ? TIERED : Map.of());
+            String topic = setup.create(1, segmentBytes, tiered ? TIERED : Map.of());
             double requests = store.requests();
             CpuSeconds before = setup.target.cpu();
             long beginNs = System.nanoTime();
@@ -134,7 +138,7 @@ public record Tiers(double gb) {
             return measured;
         };
         var _ = inTurns(1, turn);
-        List<List<Measured>> turns = inTurns(2, turn);
+        List<List<Measured>> turns = inTurns(5, turn);
         Measured tiered = Measured.meanOf(turns.getLast());
         double untiered = Measured.meanOf(turns.getFirst()).get(Metric.CPU_PER_GIB);
         return tiered.with(Metric.CPU_RATIO, tiered.get(Metric.CPU_PER_GIB) / untiered);

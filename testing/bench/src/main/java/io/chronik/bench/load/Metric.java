@@ -30,18 +30,20 @@ public final class Metric {
     /// The p99 until the acknowledgement, in a case whose other percentiles are end to end.
     public static final String ACK_P99_MS = "ackP99Ms";
 
-    public static final String DISK_PER_LOG_BYTE = "diskBytesPerLogByte";
+    /// The same just before a catch-up.
+    public static final String QUIET_ACK_P99_MS = "quietAckP99Ms";
+
+    /// The time of one small write and its fsync, on the broker's disk.
+    public static final String SYNCED_WRITE_MS = "syncedWriteMs";
+
+    public static final String ALL_AGAIN_SECONDS = "allAgainSeconds";
     public static final String DISK_PER_PAYLOAD_BYTE = "diskBytesPerPayloadByte";
     public static final String BACKLOG_GB = "backlogGb";
     public static final String SHARE_OF_BANDWIDTH = "shareOfBandwidth";
     public static final String CATCH_UP_MIB_PER_SECOND = "catchUpMibPerSecond";
-    public static final String WARM_UP_SECONDS = "warmUpSeconds";
 
     /// The part of the brokers' CPU time that their JIT compilers used.
     public static final String COMPILER_SHARE = "compilerShare";
-
-    /// Less than 1 if the run was shortened.
-    public static final String SHARE_OF_FULL_RUN = "shareOfFullRun";
 
     private Metric() {}
 }

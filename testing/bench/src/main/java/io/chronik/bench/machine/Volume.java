@@ -16,6 +16,11 @@ public final class Volume implements AutoCloseable {
         public static final Profile STANDARD = new Profile(1, 125, 3_000);
 
         public static final Profile FEW_IOPS = new Profile(3, 250, 500);
+
+        /// The lower of the two rates. A request counts as one operation for each 256 KiB.
+        public double maxMibPerSecond() {
+            return Math.min(mibPerSecond, iops / 4.0);
+        }
     }
 
     private final Path directory;

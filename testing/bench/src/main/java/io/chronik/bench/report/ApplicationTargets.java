@@ -18,6 +18,10 @@ final class ApplicationTargets {
     private ApplicationTargets() {}
 
     static void addTo(List<TargetRow> rows) {
+        fullSpeed(rows, "three nodes, full speed", Applications.CLUSTER_FULL_16, atLeast(1.3, 2), atMost(0.5));
+        rows.add(compilers("three nodes, full speed", Applications.CLUSTER_FULL_16));
+        clusterRate(rows, "three nodes, 10,000/s, 16 partitions", Applications.CLUSTER_RATE_16);
+        clusterRate(rows, "three nodes, 20,000/s, 100 partitions", Applications.CLUSTER_RATE_100);
         fullSpeed(rows, "full speed, 16 partitions", Applications.FULL_16, atLeast(1, 1.2), atMost(0.6, 0.4));
         fullSpeed(rows, "full speed, 1,000 partitions", Applications.FULL_1000, atLeast(1, 1.2), atMost(0.6, 0.4));
         fullSpeed(rows, "full speed, three groups", Applications.THREE_GROUPS, atLeast(1.1), atMost(0.5));
@@ -29,10 +33,6 @@ final class ApplicationTargets {
                 Applications.RATE_100,
                 CPU_PER_GIB,
                 atMost(1.3)));
-        catchUp(rows);
-        fullSpeed(rows, "three nodes, full speed", Applications.CLUSTER_FULL_16, atLeast(1.3, 2), atMost(0.5));
-        clusterRate(rows, "three nodes, 10,000/s, 16 partitions", Applications.CLUSTER_RATE_16);
-        clusterRate(rows, "three nodes, 20,000/s, 100 partitions", Applications.CLUSTER_RATE_100);
         librdkafka(rows);
     }
 
@@ -45,22 +45,15 @@ final class ApplicationTargets {
         rows.add(TargetRow.kafka(load + CPU, name, CPU_PER_GIB, atMost(0.5, 0.3)));
         rows.add(TargetRow.kafka(load + ": end-to-end p50 ms", name, Metric.P50_MS, atMost(1, 0.5)));
         rows.add(TargetRow.kafka(load + ": end-to-end p99 ms", name, Metric.P99_MS, atMost(1, 0.5)));
-        rows.add(TargetRow.kafka(load + ": end-to-end p99.9 ms", name, Metric.P999_MS, atMost(1, 0.5)));
-        String disk = load + ": bytes to disk per byte of ";
-        rows.add(TargetRow.alone(disk + "log", name, Metric.DISK_PER_LOG_BYTE, atMost(2.1, 1.3)));
-        rows.add(TargetRow.alone(disk + "payload", name, Metric.DISK_PER_PAYLOAD_BYTE, TOLD));
     }
 
-    private static void catchUp(List<TargetRow> rows) {
-        String load = "10,000/s while a consumer catches up: ";
-        String name = Applications.CATCH_UP;
-        rows.add(TargetRow.kafka(load + "producer's p99 ms", name, Metric.ACK_P99_MS, atMost(1)));
-        rows.add(TargetRow.kafka(load + "MiB/s of that consumer", name, Metric.CATCH_UP_MIB_PER_SECOND, TOLD));
-        rows.add(TargetRow.alone(load + "its backlog, GB", name, Metric.BACKLOG_GB, TOLD));
+    static TargetRow compilers(String load, String name) {
+        return TargetRow.alone(load + ": the JIT compilers' share of the CPU time", name, Metric.COMPILER_SHARE, TOLD);
     }
 
     private static void clusterRate(List<TargetRow> rows, String load, String name) {
-        rows.add(TargetRow.kafka(load + CPU, name, CPU_PER_GIB, atMost(0.5)));
+        rows.add(TargetRow.kafka(load + CPU, name, CPU_PER_GIB, atMost(0.5, 0.35)));
+        rows.add(compilers(load, name));
         rows.add(TargetRow.kafka(load + ": end-to-end p99 ms", name, Metric.P99_MS, atMost(0.8)));
     }
 
@@ -73,9 +66,9 @@ final class ApplicationTargets {
                 Pick.P95,
                 atMost(1_000, 500)));
         rows.add(TargetRow.alone(
-                load + "all killed and started, s to the first ack, most",
+                load + "all three nodes killed and started, s to the first ack, most",
                 Applications.KILL_ALL,
-                "allAgainSeconds",
+                Metric.ALL_AGAIN_SECONDS,
                 Pick.MOST,
                 atMost(4, 2)));
     }

@@ -1,17 +1,11 @@
 package io.chronik.bench.report;
 
-import static io.chronik.bench.load.Metric.BACK_IN_SYNC_SECONDS;
 import static io.chronik.bench.load.Metric.CPU_PERCENT;
-import static io.chronik.bench.load.Metric.CPU_PER_GIB;
-import static io.chronik.bench.load.Metric.MIB_PER_SECOND;
-import static io.chronik.bench.load.Metric.P50_MS;
-import static io.chronik.bench.load.Metric.P99_MS;
 import static io.chronik.bench.load.Metric.UNAVAILABLE_MS;
 import static io.chronik.bench.report.Goal.atLeast;
 import static io.chronik.bench.report.Goal.atMost;
 import static io.chronik.bench.report.Goal.below;
 
-import io.chronik.bench.cases.Cases;
 import io.chronik.bench.report.TargetRow.Pick;
 import java.util.List;
 
@@ -23,8 +17,6 @@ final class ClusterTargets {
 
     static void addTo(List<TargetRow> bars) {
         failover(bars);
-        busy(bars);
-        loads(bars);
         metadata(bars);
     }
 
@@ -44,28 +36,6 @@ final class ClusterTargets {
         unavailable(bars, "controlled restart of the leader", "restart-leader", Pick.MOST, atMost(300));
     }
 
-    private static void busy(List<TargetRow> bars) {
-        String what = "three nodes, 12 partitions, both cores busy: ";
-        bars.add(TargetRow.alone(
-                what + "all killed and started, s to the last partition's first ack, most",
-                "busy-kill-all",
-                "allAgainSeconds",
-                Pick.MOST,
-                atMost(4, 2)));
-        bars.add(TargetRow.alone(
-                what + "one killed, ms without an ack, worst partition, p95",
-                "busy-kill-one",
-                UNAVAILABLE_MS,
-                Pick.P95,
-                atMost(1_000, 500)));
-        bars.add(TargetRow.alone(
-                what + "one killed and started, s until in sync again, p95",
-                "busy-kill-one",
-                BACK_IN_SYNC_SECONDS,
-                Pick.P95,
-                atMost(4, 2)));
-    }
-
     private static void unavailable(List<TargetRow> bars, String what, String name, Pick pick, Goal goal) {
         String picked = switch (pick) {
             case MEDIAN -> "median";
@@ -78,30 +48,6 @@ final class ClusterTargets {
                 UNAVAILABLE_MS,
                 pick,
                 goal));
-    }
-
-    private static void loads(List<TargetRow> bars) {
-        produce(bars, Cases.CLUSTER_SUSTAINED, "batch 64 KiB, 12 partitions, for 48 s", atLeast(1.3, 1.5));
-        produce(bars, 64, 12, "12 partitions", atLeast(1.0, 1.5));
-        produce(bars, 16, 12, "12 partitions", atLeast(1.0));
-        produce(bars, 64, 1, "1 partition", atLeast(1.0));
-        String what = "three replicas, 1,000 records/s of 1 KiB, open loop: ";
-        bars.add(TargetRow.kafka(what + "p99 ms", "cluster-latency-1000-per-second", P99_MS, atMost(1.0)));
-        bars.add(TargetRow.kafka(what + "p50 ms", "cluster-latency-1000-per-second", P50_MS, TOLD));
-    }
-
-    private static void produce(List<TargetRow> bars, int batchKib, int partitions, String onPartitions, Goal rate) {
-        produce(
-                bars,
-                "cluster-produce-1024b-" + batchKib + "kib-" + partitions + "p",
-                "batch " + batchKib + " KiB, " + onPartitions,
-                rate);
-    }
-
-    private static void produce(List<TargetRow> bars, String name, String shape, Goal rate) {
-        String what = "three replicas, 1024 B records, " + shape + ": ";
-        bars.add(TargetRow.kafka(what + "MiB/s", name, MIB_PER_SECOND, rate));
-        bars.add(TargetRow.kafka(what + "CPU s of all brokers per GiB", name, CPU_PER_GIB, atMost(0.8)));
     }
 
     private static void metadata(List<TargetRow> bars) {

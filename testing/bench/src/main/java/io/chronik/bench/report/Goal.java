@@ -89,8 +89,4 @@ public sealed interface Goal {
         if (bar == 0) return "**missed**";
         return "**missed** by " + Math.max(1, Math.round(100 * Math.abs(value - bar) / bar)) + " %";
     }
-
-    default boolean isMissed(double value) {
-        return verdict(value).contains("missed");
-    }
 }

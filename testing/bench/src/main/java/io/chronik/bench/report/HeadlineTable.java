@@ -12,39 +12,40 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Renders the Markdown table of the most important figures, from the newest results that have both Chronik and
-/// Kafka.
+/// Renders the Markdown table of the most important figures. Rows without results of both brokers are left out.
 public final class HeadlineTable {
     private static final String MORE = "more";
     private static final String LESS = "less";
     private static final String CPU = "… broker CPU, s per GiB";
     private static final String P99 = "… end-to-end p99, ms";
 
-    private static final Row FULL_SPEED =
-            row("full speed, 16 partitions: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE);
-    private static final Row FULL_SPEED_CPU = row(CPU, Applications.FULL_16, Metric.CPU_PER_GIB, LESS);
-    private static final Row CLUSTER =
-            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE);
     private static final Row FAILOVER = row(
             "three nodes, kill -9 of a leader: ms without an ack", "failover-kill-leader", Metric.UNAVAILABLE_MS, LESS);
     private static final Row START = row("start to the first response: s", "start-stop", "startSeconds", LESS);
 
     private static final List<Row> README_ROWS = List.of(
-            FULL_SPEED,
-            FULL_SPEED_CPU,
-            row("10,000/s, 16 partitions: end-to-end p99, ms", Applications.RATE_16, Metric.P99_MS, LESS),
-            CLUSTER,
             row(
                     "three nodes on cloud volumes, full speed: MiB/s",
                     Volumes.CLUSTER_FULL_16,
                     Metric.MIB_PER_SECOND,
                     MORE),
+            row(
+                    "three nodes on the local disk, full speed: MiB/s",
+                    Applications.CLUSTER_FULL_16,
+                    Metric.MIB_PER_SECOND,
+                    MORE),
+            row("… at 10,000/s: broker CPU, s per GiB", Applications.CLUSTER_RATE_16, Metric.CPU_PER_GIB, LESS),
+            row("… at 10,000/s: end-to-end p99, ms", Applications.CLUSTER_RATE_16, Metric.P99_MS, LESS),
             FAILOVER,
+            row("one node on a cloud volume, 10,000/s: end-to-end p50, ms", Volumes.RATE_16, Metric.P50_MS, LESS),
+            row("one node on the local disk, full speed: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE),
+            row("… one producer that waits for each ack: acks/s", Cases.SYNC_ONE, Metric.RECORDS_PER_SECOND, MORE),
             START);
 
+    /// What `quick` prints and `guard` judges.
     static final List<Row> ROWS = List.of(
-            FULL_SPEED,
-            FULL_SPEED_CPU,
+            row("full speed, 16 partitions: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE),
+            row(CPU, Applications.FULL_16, Metric.CPU_PER_GIB, LESS),
             row("full speed, 1,000 partitions: MiB/s", Applications.FULL_1000, Metric.MIB_PER_SECOND, MORE),
             row(CPU, Applications.FULL_1000, Metric.CPU_PER_GIB, LESS),
             row("full speed, three groups: MiB/s", Applications.THREE_GROUPS, Metric.MIB_PER_SECOND, MORE),
@@ -53,8 +54,7 @@ public final class HeadlineTable {
             row(P99, Applications.RATE_16, Metric.P99_MS, LESS),
             row("20,000/s, 100 partitions: broker CPU, s per GiB", Applications.RATE_100, Metric.CPU_PER_GIB, LESS),
             row(P99, Applications.RATE_100, Metric.P99_MS, LESS),
-            row("10,000/s beside a catch-up: producer's p99, ms", Applications.CATCH_UP, Metric.ACK_P99_MS, LESS),
-            CLUSTER,
+            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE),
             row(CPU, Applications.CLUSTER_FULL_16, Metric.CPU_PER_GIB, LESS),
             row("three nodes, 10,000/s: broker CPU, s per GiB", Applications.CLUSTER_RATE_16, Metric.CPU_PER_GIB, LESS),
             row(P99, Applications.CLUSTER_RATE_16, Metric.P99_MS, LESS),
@@ -67,10 +67,10 @@ public final class HeadlineTable {
             FAILOVER,
             START);
 
-    private final List<Results> newestFirst;
+    private final Results results;
 
-    public HeadlineTable(List<Results> newestFirst) {
-        this.newestFirst = List.copyOf(newestFirst);
+    public HeadlineTable(Results results) {
+        this.results = results;
     }
 
     record Row(String title, String caseName, String metric, String better) {
@@ -83,19 +83,16 @@ public final class HeadlineTable {
         return new Row(title, caseName, metric, better);
     }
 
-    /// The cases of the rows that one node can show without a backlog.
+    /// The cases of the rows that one node can show.
     public static List<Case> casesOfOneNode() {
         Set<String> names = ROWS.stream().map(Row::caseName).collect(Collectors.toSet());
         return Cases.all().stream()
                 .filter(each -> names.contains(each.name()))
                 .filter(each -> switch (each) {
-                    case Case.Load load -> load.nodes() == 1;
-                    case Case.App app -> app.nodes() == 1 && !app.hasBacklog();
-                    case Case.Lifecycle _ -> true;
-                    case Case.Series _, Case.OnVolume _ -> false;
+                    case Case.App app -> app.nodes() == 1;
+                    case Case.Load _, Case.Lifecycle _ -> true;
+                    case Case.Series _ -> false;
                 })
-                // The headline has no disk writes, and waiting for them takes time.
-                .map(each -> each instanceof Case.App app ? app.withoutExtra() : each)
                 .toList();
     }
 
@@ -106,40 +103,25 @@ public final class HeadlineTable {
 
     /// All rows that were measured.
     public String renderMeasured() {
-        return render(ROWS.stream().filter(row -> cells(row).isPresent()).toList());
+        return render(ROWS);
     }
 
     private String render(List<Row> rows) {
         StringBuilder out =
                 new StringBuilder("| | Chronik, on disk | Kafka, in the page cache | Chronik / Kafka (range) |"
-                        + " better | runs, commit |\n|---|---|---|---|---|---|\n");
-        for (Row row : rows) {
-            out.append("| ").append(row.title).append(" | ");
-            out.append(cells(row).orElse("| | **not measured** | | ")).append("|\n");
-        }
+                        + " better |\n|---|---|---|---|---|\n");
+        for (Row row : rows) cells(row).ifPresent(cells -> out.append("| " + row.title + " | " + cells + " |\n"));
         return out.toString();
     }
 
     private Optional<String> cells(Row row) {
-        return newestFirst.stream()
-                .map(results -> cells(row, results))
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private static Optional<String> cells(Row row, Results results) {
         List<Double> own = results.values(row.caseName, Cases.CHRONIK, row.metric);
         List<Double> others = results.values(row.caseName, Cases.KAFKA, row.metric);
         return Statistics.of(own)
                 .flatMap(chronik -> Statistics.of(others)
                         .flatMap(kafka -> ratio(own, others, chronik.median() / kafka.median())
                                 .map(ratio -> String.join(
-                                        " | ",
-                                        number(chronik.median()),
-                                        number(kafka.median()),
-                                        ratio,
-                                        row.better,
-                                        results.provenance(row.caseName, row.metric) + " "))));
+                                        " | ", number(chronik.median()), number(kafka.median()), ratio, row.better))));
     }
 
     /// Pair by pair; of the medians where one has run more often than the other.

@@ -1,78 +1,58 @@
 package io.chronik.bench.report;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
 
-/// The pages with tables in a checkout, and the results they are generated from.
+/// The generated tables and the chart of a checkout, and the one result file that they come from.
 public record Pages(Path checkout) {
-    /// One file of results.
-    private record Saved(Path file, Results results) {}
+    private static final String CHART = "latency.svg";
 
-    /// By page, its text with the tables of today's results.
-    public Map<Path, String> rendered() throws IOException {
-        Tables tables = Tables.of(saved());
-        Map<Path, String> pages = new LinkedHashMap<>();
-        Path readme = checkout.resolve("README.md");
-        pages.put(
-                readme,
-                new Sections(Files.readString(readme))
-                        .with("headline", tables.headline)
-                        .text());
-        Path results = checkout.resolve("testing/bench/RESULTS.md");
-        pages.put(
-                results,
-                new Sections(Files.readString(results))
-                        .with("targets", tables.targets)
-                        .with("limits", tables.limits)
-                        .text());
-        return pages;
+    /// Adds one case of `measured` to the saved results, and rewrites the pages. Results of another commit are dropped.
+    public void save(Results measured, String caseName) {
+        Results saved = new Results(measured.facts());
+        if (Files.exists(resultFile())) {
+            Results earlier = Results.read(resultFile());
+            if (Objects.equals(earlier.facts().get("commit"), measured.facts().get("commit"))) saved = earlier;
+        }
+        saved.takeCase(caseName, measured);
+        saved.write(resultFile());
+        try {
+            rewrite();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public void rewrite() throws IOException {
         for (Map.Entry<Path, String> page : rendered().entrySet()) Files.writeString(page.getKey(), page.getValue());
     }
 
-    /// Deletes the results without which all tables are the same, the oldest first; returns them.
-    public List<Path> prune() throws IOException {
-        List<Saved> kept = saved();
-        Tables tables = Tables.of(kept);
-        List<Path> deleted = new ArrayList<>();
-        for (Saved each : kept.reversed()) {
-            List<Saved> others =
-                    kept.stream().filter(other -> !other.file.equals(each.file)).toList();
-            if (!Tables.of(others).equals(tables)) continue;
-            Files.delete(each.file);
-            deleted.add(each.file);
-            kept = others;
-        }
-        return deleted;
+    /// The text that each file should have.
+    public Map<Path, String> rendered() throws IOException {
+        Results results = Results.read(resultFile());
+        LatencyChart chart = new LatencyChart(results);
+        Path readme = checkout.resolve("README.md");
+        Path page = resultFile().resolveSibling("RESULTS.md");
+        return Map.of(
+                readme,
+                new Sections(Files.readString(readme))
+                        .with("headline", new HeadlineTable(results).render() + "\n" + results.origin())
+                        .text(),
+                page,
+                new Sections(Files.readString(page))
+                        .with("origin", results.origin())
+                        .with("chart", "![" + chart.description() + "](" + CHART + ")\n")
+                        .with("targets", new Table(results).render())
+                        .text(),
+                page.resolveSibling(CHART),
+                chart.svg());
     }
 
-    /// The newest first.
-    private List<Saved> saved() throws IOException {
-        try (Stream<Path> files = Files.list(checkout.resolve("testing/bench/results"))) {
-            return files.filter(file -> file.toString().endsWith(".json"))
-                    .sorted(Comparator.comparing(Path::getFileName).reversed())
-                    .map(file -> new Saved(file, Results.read(file)))
-                    .toList();
-        }
-    }
-
-    private record Tables(String headline, String targets, String limits) {
-        static Tables of(List<Saved> saved) {
-            List<Results> newestFirst =
-                    MergedRuns.joined(saved.stream().map(Saved::results).toList());
-            return new Tables(
-                    new HeadlineTable(newestFirst).render(),
-                    new Table(newestFirst).render(),
-                    new LimitsTable(newestFirst).render());
-        }
+    private Path resultFile() {
+        return checkout.resolve("testing/bench/results.json");
     }
 }

@@ -13,20 +13,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-/// The results of one invocation: facts about the machine, and the figures of every run in order, by case and
+/// The results of one commit: facts about the machine, and the figures of every run in order, by case and
 /// broker.
 public final class Results {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private final Map<String, Object> facts;
-    private final Map<String, Double> limits = new LinkedHashMap<>();
+
     private final Map<String, Map<String, List<Measured>>> runs = new LinkedHashMap<>();
 
     public Results(Map<String, Object> facts) {
@@ -56,39 +54,44 @@ public final class Results {
                 .toList();
     }
 
-    /// How many runs of Chronik have the figure, how long they took, and the commit: `5 × 15 s, shortened, abc1234`.
-    String provenance(String caseName, String metric) {
-        long count = values(caseName, Cases.CHRONIK, metric).stream()
-                .filter(value -> !value.isNaN())
-                .count();
+    /// How many runs have the figure, and how long Chronik's took: `5 × 6 s`, or `5 × 60 s, Kafka 1`.
+    String runs(String caseName, String metric) {
+        long own = count(caseName, Cases.CHRONIK, metric);
+        long kafka = count(caseName, Cases.KAFKA, metric);
         String each = Statistics.of(values(caseName, Cases.CHRONIK, Metric.SECONDS))
                 .map(seconds -> " × " + Numbers.plain(Math.max(1, Math.rint(seconds.median()))) + " s")
                 .orElse("");
-        boolean shortened = values(caseName, Cases.CHRONIK, Metric.SHARE_OF_FULL_RUN).stream()
-                .anyMatch(share -> share < 1);
-        return count + each + (shortened ? ", shortened, " : ", ") + facts.get("commit");
+        return own + each + (kafka == 0 || kafka == own ? "" : ", Kafka " + kafka);
     }
 
-    public Map<String, Map<String, List<Measured>>> runs() {
-        return Collections.unmodifiableMap(runs);
+    private long count(String caseName, String broker, String metric) {
+        return values(caseName, broker, metric).stream()
+                .filter(value -> !value.isNaN())
+                .count();
     }
 
-    /// What the machine itself can do, by the names of [io.chronik.bench.probe.MachineProbe]; empty when it was not
-    /// probed.
-    public void addLimits(Map<String, Double> limits) {
-        this.limits.putAll(limits);
+    /// Replaces all runs of that case with those of `other`.
+    void takeCase(String caseName, Results other) {
+        runs.put(caseName, other.runs.getOrDefault(caseName, Map.of()));
     }
 
-    public Map<String, Double> limits() {
-        return Collections.unmodifiableMap(limits);
+    /// The commit and the machine, as sentences.
+    String origin() {
+        return ("Measured at %s, on %s cores (%s) that the brokers share with the clients.\n"
+                        + "A synced write to the local disk takes %s ms.\n")
+                .formatted(
+                        facts.get("commit"),
+                        facts.get("cores"),
+                        facts.get("processor"),
+                        Numbers.number(fact(Metric.SYNCED_WRITE_MS)));
     }
 
     public void write(Path file) {
         ObjectNode root = JSON.createObjectNode();
         root.set("facts", JSON.valueToTree(facts));
-        root.set("limits", JSON.valueToTree(limits));
+
         root.set("cases", JSON.valueToTree(casesAsMaps()));
-        root.set("ratios", JSON.valueToTree(ratios()));
+
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(file, JSON.writeValueAsString(root) + "\n");
@@ -108,22 +111,6 @@ public final class Results {
         return cases;
     }
 
-    /// By bar that compares brokers: the ratio of each pair of runs.
-    private Map<String, List<Double>> ratios() {
-        Map<String, List<Double>> ratios = new TreeMap<>();
-        for (TargetRow bar : TargetRows.all()) {
-            if (!(bar.against() instanceof TargetRow.Against.Broker(String other))) continue;
-            List<Double> pairs = Statistics.ratios(
-                            values(bar.caseName(), Cases.CHRONIK, bar.metric()),
-                            values(bar.caseName(), other, bar.metric()))
-                    .stream()
-                    .filter(ratio -> !ratio.isNaN())
-                    .toList();
-            if (!pairs.isEmpty()) ratios.put(bar.caseName() + " " + bar.metric() + " / " + other, pairs);
-        }
-        return ratios;
-    }
-
     public static Results read(Path file) {
         try {
             JsonNode root = JSON.readTree(Files.readString(file));
@@ -132,7 +119,7 @@ public final class Results {
                     .properties()
                     .forEach(fact -> facts.put(fact.getKey(), fact.getValue().asText()));
             Results results = new Results(facts);
-            results.limits.putAll(numbers(root.path("limits")));
+
             root.path("cases")
                     .properties()
                     .forEach(named -> named.getValue()

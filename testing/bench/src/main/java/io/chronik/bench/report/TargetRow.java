@@ -23,14 +23,18 @@ public record TargetRow(String title, String caseName, String metric, Against ag
         /// Nothing: the goal is for the median itself.
         record Nothing() implements Against {}
 
-        /// The same figure of another broker, run by run; the goal is for the median difference, in syncs of this disk.
-        record FsyncsMore(String name) implements Against {}
+        /// Kafka's figure, run by run; the goal is for the median difference, in synced writes of the broker's disk.
+        record WritesAboveKafka() implements Against {}
 
-        /// How long a sync of this disk takes; the goal is for the median, in such syncs.
-        record Fsyncs() implements Against {}
+        /// Another figure of the same runs; the goal is for the median ratio.
+        record OwnFigure(String label, String metric) implements Against {}
 
-        /// What this disk does in synced writes of `kib` KiB each; the goal is for the median part of it.
-        record SyncedWrites(int kib) implements Against {}
+        /// What the hardware allows; the goal is for the median share of it.
+        record Limit(String label, double value) implements Against {}
+    }
+
+    static TargetRow of(String title, String caseName, String metric, Against against, Goal goal) {
+        return new TargetRow(title, caseName, metric, against, Pick.MEDIAN, goal);
     }
 
     static TargetRow kafka(String title, String caseName, String metric, Goal goal) {
@@ -45,16 +49,8 @@ public record TargetRow(String title, String caseName, String metric, Against ag
         return new TargetRow(title, caseName, metric, new Against.OtherCase(other), Pick.MEDIAN, goal);
     }
 
-    static TargetRow fsyncsMore(String title, String caseName, String metric, Goal goal) {
-        return new TargetRow(title, caseName, metric, new Against.FsyncsMore(Cases.KAFKA), Pick.MEDIAN, goal);
-    }
-
-    static TargetRow fsyncs(String title, String caseName, String metric, Goal goal) {
-        return new TargetRow(title, caseName, metric, new Against.Fsyncs(), Pick.MEDIAN, goal);
-    }
-
-    static TargetRow syncedWrites(String title, String caseName, String metric, int kib, Goal goal) {
-        return new TargetRow(title, caseName, metric, new Against.SyncedWrites(kib), Pick.MEDIAN, goal);
+    static TargetRow writesAboveKafka(String title, String caseName, String metric, Goal goal) {
+        return of(title, caseName, metric, new Against.WritesAboveKafka(), goal);
     }
 
     static TargetRow alone(String title, String caseName, String metric, Goal goal) {

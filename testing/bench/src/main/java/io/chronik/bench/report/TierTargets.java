@@ -20,7 +20,7 @@ final class TierTargets {
                 down + "p99 at 10,000/s, against untiered", Tiers.STORE_DOWN, Tiers.P99_RATIO, atMost(1.1)));
         String upload = "tiered topic, uploading: ";
         rows.add(TargetRow.alone(
-                upload + "broker CPU per GiB, against untiered", Tiers.UPLOAD, Metric.CPU_RATIO, atMost(1.5)));
+                upload + "broker CPU per GiB, against untiered", Tiers.UPLOAD, Metric.CPU_RATIO, atMost(1.5, 1.2)));
         rows.add(TargetRow.alone(upload + "store requests per GiB", Tiers.UPLOAD, Tiers.REQUESTS_PER_GIB, TOLD));
         String cold = "cold read from the store: ";
         rows.add(TargetRow.alone(cold + "MiB/s", Tiers.COLD_READ, Metric.MIB_PER_SECOND, TOLD));

@@ -25,8 +25,8 @@ final class TransactionTargets {
                 "transactions-large-1024b-64kib-12p",
                 RATE_RATIO,
                 atLeast(0.95)));
-        bars.add(TargetRow.fsyncsMore(
-                "from commit to read_committed reader: p99 ms; more, in fsyncs",
+        bars.add(TargetRow.writesAboveKafka(
+                "from commit to read_committed reader: p99 ms; above Kafka's, in writes",
                 "transactions-visible",
                 P99_MS,
                 atMost(3)));

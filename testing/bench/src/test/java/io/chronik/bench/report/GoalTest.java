@@ -22,7 +22,7 @@ class GoalTest {
     @Test
     void belowIsStrict() {
         assertThat(Goal.below(40).verdict(39)).isEqualTo("reached");
-        assertThat(Goal.below(40).isMissed(40)).isTrue();
+        assertThat(Goal.below(40).verdict(40)).contains("missed");
     }
 
     @Test
@@ -31,6 +31,6 @@ class GoalTest {
         assertThat(Goal.below(40).barCell()).isEqualTo("< 40");
         assertThat(Goal.atLeast(1.0, 1.5).stretchCell()).isEqualTo("1.5");
         assertThat(new Goal.Told().barCell()).isEmpty();
-        assertThat(new Goal.Told().isMissed(1)).isFalse();
+        assertThat(new Goal.Told().verdict(1)).isEmpty();
     }
 }

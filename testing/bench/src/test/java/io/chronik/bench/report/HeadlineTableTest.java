@@ -25,9 +25,8 @@ class HeadlineTableTest {
         add(results, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 100, 300, 400);
         add(results, "app-full-16p", "kafka", Metric.MIB_PER_SECOND, 100, 100, 200);
 
-        assertThat(rows(new HeadlineTable(List.of(results)).renderMeasured()))
-                .containsExactly(
-                        "| full speed, 16 partitions: MiB/s | 300 | 100 | **2.00** (1.00–3.00) | more | 3, abc1234 |");
+        assertThat(rows(new HeadlineTable(results).renderMeasured()))
+                .containsExactly("| full speed, 16 partitions: MiB/s | 300 | 100 | **2.00** (1.00–3.00) | more |");
     }
 
     @Test
@@ -35,42 +34,17 @@ class HeadlineTableTest {
         add(results, "failover-kill-leader", "chronik", Metric.UNAVAILABLE_MS, 100, 200, 900);
         add(results, "failover-kill-leader", "kafka", Metric.UNAVAILABLE_MS, 1000);
 
-        assertThat(rows(new HeadlineTable(List.of(results)).renderMeasured()))
+        assertThat(rows(new HeadlineTable(results).renderMeasured()))
                 .singleElement()
                 .asString()
-                .endsWith("| 200 | 1,000 | **0.20** | less | 3, abc1234 |");
+                .endsWith("| 200 | 1,000 | **0.20** | less |");
     }
 
     @Test
-    void aShortenedRunIsMarked() {
-        Measured run =
-                Measured.of(Metric.CPU_PER_GIB, 20).with(Metric.SECONDS, 15.02).with(Metric.SHARE_OF_FULL_RUN, 0.25);
-        results.add("app-10k-16p", "chronik", run);
-        results.add("app-10k-16p", "kafka", run);
-
-        assertThat(new HeadlineTable(List.of(results)).renderMeasured()).contains("| 1 × 15 s, shortened, abc1234 |");
-        assertThat(new Table(List.of(results)).renderMeasured())
-                .contains("`app-10k-16p`: 1 × 15 s, shortened, abc1234");
-    }
-
-    @Test
-    void takesTheNewestThatHasBoth() {
-        Results newer = new Results(Map.of("commit", "fff"));
-        add(newer, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 500);
+    void leavesOutARowThatLacksABroker() {
         add(results, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 100);
-        add(results, "app-full-16p", "kafka", Metric.MIB_PER_SECOND, 100);
 
-        assertThat(new HeadlineTable(List.of(newer, results)).render())
-                .contains("abc1234")
-                .doesNotContain("fff");
-    }
-
-    @Test
-    void saysWhatWasNeverMeasured() {
-        assertThat(rows(new HeadlineTable(List.of(results)).render()))
-                .isNotEmpty()
-                .allMatch(row -> row.contains("**not measured**"))
-                .allMatch(row -> row.chars().filter(each -> each == '|').count() == 7);
+        assertThat(rows(new HeadlineTable(results).render())).isEmpty();
     }
 
     @Test
@@ -79,7 +53,7 @@ class HeadlineTableTest {
                 .extracting(Case::name)
                 .contains("app-full-16p", "start-stop")
                 .noneMatch(name ->
-                        name.contains("cluster-") || name.equals("app-catch-up") || name.startsWith("failover-"));
+                        name.contains("cluster-") || name.startsWith("volume-") || name.startsWith("failover-"));
         assertThat(HeadlineTable.casesOfOneNode())
                 .allSatisfy(each -> assertThat(each.brokers()).contains("chronik", "kafka"));
     }

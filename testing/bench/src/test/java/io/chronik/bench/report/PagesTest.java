@@ -15,17 +15,31 @@ class PagesTest {
     @TempDir
     private Path directory;
 
-    private Path saved(String name, String caseName, double chronik) {
-        Results results = new Results(Map.of("commit", name));
-        results.add(caseName, "chronik", Measured.of(Metric.MIB_PER_SECOND, chronik));
-        results.add(caseName, "kafka", Measured.of(Metric.MIB_PER_SECOND, 100));
-        Path file = directory.resolve("testing/bench/results").resolve(name + ".json");
-        results.write(file);
-        return file;
+    private Path page() {
+        return directory.resolve("testing/bench/RESULTS.md");
+    }
+
+    private void createPages() throws IOException {
+        Files.createDirectories(directory.resolve("testing/bench"));
+        Files.writeString(directory.resolve("README.md"), "a\n" + section("headline"));
+        Files.writeString(page(), section("origin") + section("chart") + section("targets"));
+    }
+
+    private static String section(String name) {
+        return "<!-- " + name + " -->\n<!-- end of " + name + " -->\n";
+    }
+
+    private void save(String commit, String caseName, double chronik) {
+        Results results = new Results(Map.of("commit", commit));
+        Measured run = Measured.of(Metric.RECORDS_PER_SECOND, 10_000).with(Metric.MIB_PER_SECOND, 100);
+        results.add(
+                caseName, "chronik", run.with(Metric.MIB_PER_SECOND, chronik).with(Metric.P99_MS, 4));
+        results.add(caseName, "kafka", run);
+        new Pages(directory).save(results, caseName);
     }
 
     @Test
-    void thePagesOfThisRepositoryHaveTheTablesOfItsResults() throws IOException {
+    void thePagesAndTheChartOfThisRepositoryShowItsResults() throws IOException {
         // Not so: ./chronik bench table
         for (Map.Entry<Path, String> page :
                 new Pages(Path.of("../..")).rendered().entrySet())
@@ -33,36 +47,35 @@ class PagesTest {
     }
 
     @Test
-    void onlyResultsThatNoTableShowsAreDeleted() throws IOException {
-        Path covered = saved("1", "consume-2gib", 110);
-        Path another = saved("2", "produce-1024b-64kib-12p", 120);
-        Path newest = saved("3", "consume-2gib", 130);
-        Path ofNoCase = saved("4", "a-case-of-the-past", 140);
+    void savingRewritesAllPages() throws IOException {
+        createPages();
 
-        assertThat(new Pages(directory).prune()).containsExactly(covered, ofNoCase);
-        assertThat(directory.resolve("testing/bench/results")).isDirectoryNotContaining(file -> file.equals(covered));
-        assertThat(another).exists();
-        assertThat(newest).exists();
-        assertThat(new Pages(directory).prune()).isEmpty();
+        save("abc", "app-full-16p", 110);
+        save("abc", "volume-10k-16p", 10);
+
+        assertThat(directory.resolve("README.md")).content().startsWith("a\n").contains("full speed: MiB/s | 110 |");
+        assertThat(page()).content().contains("Measured at abc", "MiB/s consumed | 110 |", "p99: 4.00 ms at 10,000/s");
+        assertThat(page().resolveSibling("latency.svg")).content().containsOnlyOnce("<circle");
     }
 
     @Test
-    void allPagesAreRewritten() throws IOException {
-        saved("1", "app-full-16p", 110);
-        Path readme = directory.resolve("README.md");
-        Files.writeString(readme, "a\n<!-- headline -->\n<!-- end of headline -->\n");
-        Files.writeString(directory.resolve("testing/bench/RESULTS.md"), """
-                <!-- targets -->
-                <!-- end of targets -->
-                <!-- limits -->
-                <!-- end of limits -->
-                """);
+    void aRepeatedCaseReplacesOnlyItsOwnRuns() throws IOException {
+        createPages();
+        save("abc", "app-full-16p", 110);
+        save("abc", "volume-full-1p", 120);
 
-        new Pages(directory).rewrite();
+        save("abc", "app-full-16p", 130);
 
-        assertThat(readme).content().startsWith("a\n").contains("| full speed, 16 partitions: MiB/s | 110 |");
-        assertThat(directory.resolve("testing/bench/RESULTS.md"))
-                .content()
-                .contains("| full speed, 16 partitions: MiB/s consumed | 110 |");
+        assertThat(page()).content().contains("| 120 |", "| 130 |", "`app-full-16p`: 1 |");
+    }
+
+    @Test
+    void anotherCommitReplacesAllResults() throws IOException {
+        createPages();
+        save("abc", "app-full-16p", 110);
+
+        save("def", "volume-full-1p", 120);
+
+        assertThat(page()).content().contains("Measured at def", "| 120 |").doesNotContain("app-full-16p");
     }
 }

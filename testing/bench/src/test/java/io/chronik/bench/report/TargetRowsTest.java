@@ -29,14 +29,21 @@ class TargetRowsTest {
             switch (bar.against()) {
                 case Against.Broker(String name) ->
                     assertThat(brokersOf(bar.caseName())).contains(name);
-                case Against.FsyncsMore(String name) ->
-                    assertThat(brokersOf(bar.caseName())).contains(name);
+                case Against.WritesAboveKafka() ->
+                    assertThat(brokersOf(bar.caseName())).contains(Cases.KAFKA);
                 case Against.OtherCase(String name) ->
                     assertThat(brokersOf(name)).contains(Cases.CHRONIK);
-                case Against.Nothing(), Against.Fsyncs(), Against.SyncedWrites _ ->
+                case Against.Nothing(), Against.OwnFigure _, Against.Limit _ ->
                     assertThat(bar.title()).isNotEmpty();
             }
         });
+    }
+
+    @Test
+    void everyCaseHasARow() {
+        assertThat(TargetRows.all())
+                .extracting(TargetRow::caseName)
+                .containsAll(Cases.all().stream().map(Case::name).toList());
     }
 
     @Test

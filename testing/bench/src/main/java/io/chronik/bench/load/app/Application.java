@@ -41,21 +41,22 @@ public final class Application implements AutoCloseable {
         return new Group(member, check);
     }
 
-    /// Runs the load until the JIT compilers of the brokers and the clients are idle. Returns how many seconds of
-    /// load that took. `afterEach` runs after each of them.
-    public int warmUp(WarmUpLimits limits, Runnable afterEach) {
+    /// Runs the load until the JIT compilers of the brokers and the clients are idle. Returns false if the time ran out
+    /// first. `afterEach` runs after each second of load.
+    public boolean warmUp(WarmUpLimits limits, Runnable afterEach) {
         groups.forEach(group -> group.member.awaitAssignment());
         List<Long> jvms = new ArrayList<>(target.pids());
         jvms.add(ProcessHandle.current().pid());
-        int seconds = 0;
-        for (int idleSeconds = 0; idleSeconds < limits.idleSeconds() && seconds < limits.maxSeconds(); seconds++) {
+        BooleanSupplier inTime = forSeconds(limits.maxSeconds());
+        int idleSeconds = 0;
+        do {
             double before = compilerCpuSeconds(jvms);
             runWhile(forSeconds(1));
             afterEach.run();
             boolean idle = compilerCpuSeconds(jvms) - before <= IDLE_COMPILERS * jvms.size();
             idleSeconds = idle ? idleSeconds + 1 : 0;
-        }
-        return seconds;
+        } while (idleSeconds < limits.idleSeconds() && inTime.getAsBoolean());
+        return idleSeconds >= limits.idleSeconds();
     }
 
     /// True from now until that time has passed.

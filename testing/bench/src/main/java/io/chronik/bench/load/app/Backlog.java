@@ -16,15 +16,20 @@ public final class Backlog {
 
     private Backlog() {}
 
-    public static boolean exists(Target target) {
+    /// Returns the bytes that it had.
+    public static long delete(Target target) {
         try (Topics topics = new Topics(target)) {
-            return topics.exists(TOPIC);
+            if (!topics.exists(TOPIC)) return 0;
+            long sizeBytes = topics.sizeBytes(TOPIC);
+            topics.delete(TOPIC);
+            return sizeBytes;
         }
     }
 
-    /// Writes at least `bytes` of values.
+    /// Writes at least `bytes` of values, unless the topic exists.
     public static void write(Target target, long bytes) {
         try (Topics topics = new Topics(target)) {
+            if (topics.exists(TOPIC)) return;
             topics.create(TOPIC, PARTITIONS);
             topics.awaitLeaders(TOPIC, PARTITIONS);
             topics.count(TOPIC, PARTITIONS); // Kafka names leaders before they serve; this waits for them.
