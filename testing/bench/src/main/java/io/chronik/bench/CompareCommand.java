@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ./chronik bench compare                                 the page, about 45 minutes",
+            "  ./chronik bench compare                                 the page, under 50 minutes",
             "  ./chronik bench compare --case 'queue-*-on-8'",
             "  ./chronik bench compare --case 'app-full-*' --pairs 3 --no-save",
             "  ./chronik bench compare --case start-stop --only chronik"

@@ -30,10 +30,12 @@ final class Comparison {
             int referenceRuns,
             ApplicationOptions applications) {
         private static final int SERIES_ROUNDS = 2;
+        private static final int CHART_PAIRS = 3;
 
         int rounds(Case each) {
             return switch (each) {
-                case Case.Load _, Case.App _ -> pairs;
+                case Case.Load _ -> pairs;
+                case Case.App app -> app.kind() == Case.App.Kind.CHART_POINT ? Math.min(pairs, CHART_PAIRS) : pairs;
                 case Case.Lifecycle lifecycle -> Math.min(pairs, lifecycle.rounds());
                 case Case.Series _ -> Math.min(pairs, SERIES_ROUNDS);
             };

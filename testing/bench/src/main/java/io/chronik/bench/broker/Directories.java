@@ -2,6 +2,7 @@ package io.chronik.bench.broker;
 
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -27,11 +28,13 @@ public final class Directories {
         }
     }
 
-    /// The bytes of its files, while a broker may be deleting them. Indexes are left out, because Kafka's are sparse.
+    /// The bytes of its files, while a broker may be deleting them. It leaves out indexes, because Kafka's are sparse,
+    /// and the commit journal, which grows under load and stays.
     public static long sizeBytes(Path directory) {
         long[] sum = {0};
         visit(directory, (file, attributes) -> {
-            if (!file.toString().endsWith("index")) sum[0] += attributes.size();
+            String name = file.getFileName().toString();
+            if (!name.endsWith("index") && !name.startsWith(CommitJournal.FILE)) sum[0] += attributes.size();
         });
         return sum[0];
     }

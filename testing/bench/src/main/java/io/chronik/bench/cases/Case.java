@@ -49,6 +49,8 @@ public sealed interface Case {
             PAIRED,
             /// No target depends on Kafka, whose runs are slow, so it runs less often.
             KAFKA_FOR_REFERENCE,
+            /// A point of the chart, which has no target and fewer pairs.
+            CHART_POINT,
             /// Each run goes on while another consumer reads a backlog from disk.
             CATCH_UP
         }

@@ -65,7 +65,7 @@ public final class Cases {
         List<Case> cases = new ArrayList<>();
         Applications.addPageCasesTo(cases, BOTH, ALONE);
         cases.add(tiers.uploadCase(ALONE));
-        cases.add(new Case.Lifecycle("idle", BOTH, 1, Lifecycles::idle));
+        cases.add(new Case.Lifecycle("idle", ALONE, 1, Lifecycles::idle));
         Volumes.addTo(cases, BOTH, ALONE);
         failover(cases, "kill-leader", Victim.LEADER, Fault.KILL);
         cases.add(new Case.Lifecycle("start-stop", BOTH, 5, Lifecycles::startAndStop));

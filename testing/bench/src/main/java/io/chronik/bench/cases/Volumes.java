@@ -43,8 +43,9 @@ public final class Volumes {
         cases.add(standard(FULL_1000, both, Workload.fullSpeed(1_000)).as(Kind.KAFKA_FOR_REFERENCE));
         for (int rate : CHART_RATES) {
             if (rate != MAIN_RATE)
-                cases.add(
-                        standard(atRate(rate), both, Workload.atRate(rate, 16)).lasting(CHART_SECONDS));
+                cases.add(standard(atRate(rate), both, Workload.atRate(rate, 16))
+                        .lasting(CHART_SECONDS)
+                        .as(Kind.CHART_POINT));
         }
     }
 
