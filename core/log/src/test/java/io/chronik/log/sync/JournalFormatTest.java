@@ -20,7 +20,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The two formats of the commit journal. `-Dtest.scale=N` fuzzes N times as long.
+/// The formats of the commit journal. `-Dtest.scale=N` fuzzes N times as long.
 class JournalFormatTest {
     private static final Path DATA = Path.of("/data");
     private static final Path JOURNAL = DATA.resolve(CommitJournal.FILE);
@@ -30,6 +30,16 @@ class JournalFormatTest {
     private static final String OF_PAGES =
             "6368726f6e4a72320000000000000009000000000000000500001000000000011d2e5c080000000000000005"
                     + "00000000000000070000000000000007000000030000000000000000000000030000000568656c6c6f";
+
+    /// The same record in the format of sectors, for the journal's second sector.
+    private static final String OF_SECTORS =
+            "6368726f6e4a7233000000000000000900000000000000050000020000000001e5ed88170000000000000005"
+                    + "00000000000000070000000000000007000000030000000000000000000000030000000568656c6c6f";
+
+    /// Its successor in the third sector, begun while it was unfinished: "!" at position 8.
+    private static final String OVERLAPPED =
+            "6368726f6e4a7234000000000000000900000000000000060000020000000001584a63e7000000000000000500000001"
+                    + "00000000000000070000000000000007000000030000000000000000000000080000000121";
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs =
@@ -66,6 +76,38 @@ class JournalFormatTest {
         replay();
 
         assertThat(disk.content(logs.segment(0))).containsExactly(0, 0, 0, 'h', 'e', 'l', 'l', 'o');
+    }
+
+    private void replaySectors(String... sectors) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate(2 * Disk.PAGE_BYTES);
+        for (int i = 0; i < sectors.length; i++)
+            content.put(i * Disk.SECTOR_BYTES, HexFormat.of().parseHex(sectors[i]));
+        disk.replace(JOURNAL, content.array());
+        disk.replace(logs.segment(0), new byte[3]);
+        replay();
+    }
+
+    @Test
+    void aStoredRecordOfSectorsIsReplayed() throws IOException {
+        replaySectors("", OF_SECTORS);
+
+        assertThat(disk.content(logs.segment(0))).containsExactly(0, 0, 0, 'h', 'e', 'l', 'l', 'o');
+    }
+
+    @Test
+    void aStoredOverlappedRecordIsReplayedAfterItsPredecessor() throws IOException {
+        replaySectors("", OF_SECTORS, OVERLAPPED);
+
+        assertThat(disk.content(logs.segment(0))).containsExactly(0, 0, 0, 'h', 'e', 'l', 'l', 'o', '!');
+    }
+
+    @Test
+    void aStoredOverlappedRecordWithoutItsPredecessorIsATornTail() throws IOException {
+        replaySectors("", "", OVERLAPPED);
+
+        assertThat(records()).extracting(JournalRecord::unfinished).containsExactly(1);
+        assertThat(disk.content(logs.segment(0))).containsExactly(0, 0, 0);
+        assertThat(disk.exists(logs.directory().resolve(JournalGap.FILE))).isFalse();
     }
 
     @Test
