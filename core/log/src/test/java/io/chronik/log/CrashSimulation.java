@@ -10,6 +10,10 @@ import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.RandomRoutes;
+import io.chronik.log.sync.SimulatedSyncer;
+import io.chronik.log.sync.SyncCoverage;
+import io.chronik.log.sync.SyncCoverage.Case;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -26,9 +31,15 @@ import org.jspecify.annotations.Nullable;
 /// truncations, deletions, full disks, failed syncs, kills, power cuts (also while a start recovers), on a
 /// [SimulatedDisk], compared with a model after every restart.
 ///
+/// From [#FIRST_OVERLAPPING_SEED] on, the disk is slow: group commits overlap and change their route, their writes stay
+/// in progress across other steps, and crashes tear the journal's writes.
+///
 /// More seeds: `java -cp … io.chronik.log.CrashSimulation FIRST_SEED COUNT`.
 final class CrashSimulation {
+    static final long FIRST_OVERLAPPING_SEED = 1_000_000;
+
     private static final Path DATA = Path.of("/data");
+    private static final Path JOURNAL = DATA.resolve(CommitJournal.FILE);
     private static final int STEPS = 150;
     private static final int MAX_LOGS = 4;
 
@@ -58,10 +69,26 @@ final class CrashSimulation {
     /// halves of the journal are not written again and again.
     private final int calmPercent;
 
+    private final boolean overlaps;
+    private final SyncCoverage coverage;
+
+    /// How often a step is followed by the end of a write.
+    private final int finishPercent;
+
+    /// Idle unless the seed `overlaps`.
+    private SimulatedSyncer syncer;
+
+    /// How often the journal has waited for writes in progress.
+    private int waitCount;
+
     private long nowMs = 10_000;
 
-    /// Syncs files when the simulation says so, which is before anybody would have to wait for it.
-    private static final class JournalThread implements BackgroundExecutor {
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    /// Syncs files when the simulation says so, or when the journal waits for it.
+    private final class JournalThread implements BackgroundExecutor {
         @Nullable
         Runnable pending;
 
@@ -79,6 +106,25 @@ final class CrashSimulation {
         @Override
         public void after(long delayMs, Runnable task) {
             delayed.add(task);
+        }
+
+        @Override
+        public void awaitWhile(Object monitor, BooleanSupplier isBusy) {
+            if (isBusy.getAsBoolean() && syncer.isWriting()) waitCount++;
+            try {
+                while (isBusy.getAsBoolean()) runAnotherThread();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void runAnotherThread() throws IOException {
+            check(syncer.isWriting() || pending != null, "the journal waits forever");
+            if (!syncer.isCommitting() && random.nextInt(4) == 0) {
+                coverage.add(Case.COMMIT_DURING_A_WAIT);
+                sync(List.of());
+            } else if (syncer.isWriting() && (pending == null || random.nextBoolean())) syncer.finishAWrite();
+            else runPending();
         }
 
         void runPending() {
@@ -102,7 +148,9 @@ final class CrashSimulation {
         public void close() {}
     }
 
-    private CrashSimulation(long seed) {
+    private CrashSimulation(long seed, SyncCoverage coverage) {
+        this.overlaps = seed >= FIRST_OVERLAPPING_SEED;
+        this.coverage = coverage;
         this.seed = seed;
         this.random = new Random(seed);
         this.settings = TestSettings.segmentBytes(7000 + random.nextInt(8000));
@@ -128,6 +176,8 @@ final class CrashSimulation {
         this.calmPercent = random.nextInt(3) * 49;
         this.readPercent = random.nextInt(3) * 15;
         this.readers = new SimulatedReaders(disk, random);
+        this.finishPercent = overlaps ? 5 + random.nextInt(3) * 15 : 0;
+        this.syncer = newSyncer();
         disk.createDirectories(DATA.resolve("partitions"));
     }
 
@@ -149,15 +199,25 @@ final class CrashSimulation {
                 0);
     }
 
+    private SimulatedSyncer newSyncer() {
+        return new SimulatedSyncer(
+                disk, new RandomRoutes(logs.journal(), this::syncFiles, random, coverage), random, coverage);
+    }
+
     static void run(long seed) {
-        new CrashSimulation(seed).run();
+        run(seed, new SyncCoverage());
+    }
+
+    static void run(long seed, SyncCoverage coverage) {
+        new CrashSimulation(seed, coverage).run();
     }
 
     public static void main(String[] arguments) {
         long first = Long.parseLong(arguments[0]);
         long count = Long.parseLong(arguments[1]);
-        for (long seed = first; seed < first + count; seed++) run(seed);
-        System.out.println(count + " seeds passed");
+        SyncCoverage coverage = new SyncCoverage();
+        for (long seed = first; seed < first + count; seed++) run(seed, coverage);
+        System.out.println(count + " seeds passed, and reached " + coverage);
     }
 
     private void run() {
@@ -168,6 +228,7 @@ final class CrashSimulation {
             }
             for (int i = 0; i < STEPS * all.size(); i++) {
                 step(any());
+                if (overlaps) stepOnASlowDisk(any());
                 if (random.nextInt(100) < readPercent) readers.read(any());
                 sweepSometimes();
             }
@@ -186,7 +247,7 @@ final class CrashSimulation {
         nowMs += random.nextInt(50);
         int dice = random.nextInt(1000);
         if (dice >= 910 && random.nextInt(100) < calmPercent) dice = random.nextInt(910);
-        if (dice < 580) log.append(random.nextInt(3), nowMs);
+        if (dice < 580) append(log);
         else if (dice < 595) log.read();
         else if (dice < 600) syncWithFailingDirectWrites();
         else if (dice < 780) sync(List.of());
@@ -202,6 +263,101 @@ final class CrashSimulation {
         else if (dice < 920) failedSync(log);
         else if (dice < 940) closeAndOpen();
         else restart(dice < 970);
+    }
+
+    private void append(SimulatedLog log) {
+        int before = segmentCount(log);
+        log.append(random.nextInt(3), nowMs);
+        if (syncer.isWriting() && before > 0 && segmentCount(log) > before) coverage.add(Case.ROLL_DURING_WRITES);
+    }
+
+    private int segmentCount(SimulatedLog log) {
+        Path directory =
+                DATA.resolve("partitions").resolve(PartitionDirectory.name(log.id.topicId(), log.id.partition()));
+        return (int) disk.list(directory).stream()
+                .filter(name -> name.endsWith(PartitionDirectory.LOG_SUFFIX))
+                .count();
+    }
+
+    private void stepOnASlowDisk(SimulatedLog log) throws IOException {
+        if (random.nextInt(4) == 0) {
+            logs.journal().useSectors();
+            logs.journal().allowOverlap();
+        }
+        if (syncer.isWriting() && random.nextInt(100) < finishPercent) syncer.finishAWrite();
+        if (random.nextBoolean()) syncer.notifyLogs();
+        int dice = random.nextInt(1000);
+        if (dice >= 970 && random.nextInt(100) < Math.min(calmPercent, 80)) return;
+        if (dice < 300) sync(List.of());
+        else if (dice < 330) switchHalves();
+        else if (dice >= 997) failedWrite();
+        else if (dice >= 970) crashInTheJournal(log);
+    }
+
+    private void switchHalves() throws IOException {
+        countWaits(Case.SWITCH_OF_HALVES_AWAITS_WRITES, journalThread::runDelayed);
+    }
+
+    private void countWaits(Case reached, Action action) throws IOException {
+        int before = waitCount;
+        action.run();
+        if (waitCount > before) coverage.add(reached);
+    }
+
+    /// The later writes succeed, but must not be acknowledged.
+    private void failedWrite() throws IOException {
+        if (!syncer.isWriting()) return;
+        coverage.add(Case.FAILED_WRITE);
+        disk.faults((operation, path) -> {
+            throw new IOException("Input/output error");
+        });
+        try {
+            syncer.finishAWrite();
+            check(false, "a failed write was not reported");
+        } catch (IOException expected) {
+            disk.faults(SimulatedDisk.Faults.NONE);
+        }
+        syncer.finishAll();
+        syncer.notifyLogs();
+        all.forEach(SimulatedLog::refusesAppends);
+        restart(random.nextBoolean());
+    }
+
+    private void crashInTheJournal(SimulatedLog log) throws IOException {
+        if (random.nextBoolean()) syncer.finishAll();
+        syncer.notifyLogs();
+        if (random.nextBoolean()) journalThread.runPending();
+        int dice = random.nextInt(4);
+        if (dice == 0) crashIn(Case.CRASH_IN_A_RESET, () -> truncate(log));
+        else if (dice == 1) crashIn(Case.CRASH_IN_A_COMMIT, () -> appendAndSync(log));
+        else {
+            crashIn(Case.CRASH_IN_A_SWITCH_OF_HALVES, () -> {
+                switchHalves();
+                appendAndSync(log);
+            });
+        }
+        restart(random.nextInt(4) > 0);
+    }
+
+    private void appendAndSync(SimulatedLog log) throws IOException {
+        append(log);
+        sync(List.of());
+        syncer.finishAll();
+    }
+
+    /// Stops `action` between the write and the sync of its first or second journal record, if it gets there.
+    private void crashIn(Case reached, Action action) throws IOException {
+        int[] left = {random.nextInt(2)};
+        disk.faults((operation, path) -> {
+            if (operation == SimulatedDisk.Operation.SYNC && path.equals(JOURNAL)) left[0]--;
+            if (left[0] < 0) throw new SimulatedDisk.Crash();
+        });
+        try {
+            action.run();
+        } catch (SimulatedDisk.Crash expected) {
+            coverage.add(reached);
+        }
+        disk.faults(SimulatedDisk.Faults.NONE);
     }
 
     /// As it is done every few seconds: files that nobody uses are closed, those with something unsynced never.
@@ -223,16 +379,24 @@ final class CrashSimulation {
 
     /// Some logs together, after `during` has happened.
     private void sync(List<Runnable> during) throws IOException {
+        if (overlaps) syncer.awaitTurn();
         List<Asked> asked = new ArrayList<>();
         for (SimulatedLog log : all) if (all.size() == 1 || random.nextInt(3) > 0) asked.add(log.ask());
         during.forEach(Runnable::run);
-        make(asked.stream().map(Asked::task).toList());
-        asked.forEach(Asked::onDone);
+        List<SyncTask> tasks = asked.stream().map(Asked::task).toList();
+        if (overlaps) syncer.commit(tasks, () -> asked.forEach(Asked::onDone));
+        else {
+            make(tasks);
+            asked.forEach(Asked::onDone);
+        }
     }
 
     /// By one of the ways that a group commit has.
     private void make(List<SyncTask> tasks) throws IOException {
-        List<SyncTask> left = random.nextInt(100) < journaledPercent ? journal(tasks) : tasks;
+        syncFiles(random.nextInt(100) < journaledPercent ? journal(tasks) : tasks);
+    }
+
+    private void syncFiles(List<SyncTask> left) throws IOException {
         if (random.nextInt(100) >= togetherPercent) for (SyncTask task : left) task.sync();
         else AdaptiveSync.syncTogether(disk.fileSystemSync(DATA).orElseThrow(), left);
     }
@@ -260,18 +424,18 @@ final class CrashSimulation {
 
     private void truncate(SimulatedLog log) throws IOException {
         readers.sendCopies(log);
-        journalThread.runPending();
-        log.truncate();
+        if (!overlaps) journalThread.runPending();
+        countWaits(Case.TRUNCATION_AWAITS_WRITES, log::truncate);
     }
 
     private void restartAt(SimulatedLog log) {
-        journalThread.runPending();
+        if (!overlaps) journalThread.runPending();
         log.restartAt();
     }
 
     private void deleteAndCreate(SimulatedLog log) throws IOException {
-        journalThread.runPending();
-        log.delete();
+        if (!overlaps) journalThread.runPending();
+        countWaits(Case.DELETION_AWAITS_WRITES, log::delete);
         disk.forgetClosedUnsynced();
         // Else the old one may come back.
         disk.syncDirectory(DATA.resolve("partitions"));
@@ -285,6 +449,8 @@ final class CrashSimulation {
     }
 
     private void failedSync(SimulatedLog log) throws IOException {
+        syncer.finishAll();
+        syncer.notifyLogs();
         journalThread.runPending();
         log.append(0, nowMs);
         disk.faults((operation, path) -> {
@@ -303,7 +469,8 @@ final class CrashSimulation {
 
     private void closeAndOpen() throws IOException {
         journalThread.runPending();
-        all.forEach(SimulatedLog::close);
+        countWaits(Case.CLOSE_AWAITS_WRITES, () -> all.forEach(SimulatedLog::close));
+        syncer.finishAll();
         readers.sendAll();
         Tails.Usage left = logs.tails().usage();
         check(left.tails() == 0 && left.usedBytes() == 0, "still in use after all logs were closed: " + left);
@@ -317,8 +484,13 @@ final class CrashSimulation {
     }
 
     private void restart(boolean powerCut) throws IOException {
+        syncer.crash();
         if (powerCut) disk.powerCut(random);
         else disk.kill();
+        if (overlaps && random.nextInt(3) == 0) {
+            crashIn(Case.CRASH_IN_THE_RESET_OF_A_START, this::begin);
+            disk.powerCut(random);
+        }
         if (random.nextInt(4) == 0) crashWhileOpening();
         open();
     }
@@ -344,10 +516,13 @@ final class CrashSimulation {
         readers.forget();
         logs.syncBeforeOpen(random.nextBoolean());
         logs.begin();
+        syncer = newSyncer();
     }
 
     private void open() throws IOException {
+        if (overlaps) syncer.checkJournal(JOURNAL);
         begin();
+        syncer.checkNoGap(DATA.resolve("partitions"));
         for (SimulatedLog log : all) log.open(logs, settings);
     }
 

@@ -49,6 +49,12 @@ public final class SimulatedDisk implements Disk {
         void before(Operation operation, Path path) throws IOException;
     }
 
+    /// Thrown by [Faults] to stop the process at an operation. Unlike a failed sync, it leaves earlier writes for a
+    /// [#powerCut] to tear.
+    public static final class Crash extends Error {
+        private static final long serialVersionUID = 1;
+    }
+
     public enum Operation {
         READ,
         WRITE,
@@ -302,6 +308,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public DiskFile openUncached(Path path) throws IOException {
+        OpenFile file = (OpenFile) open(path, false);
+        file.isDirect = true;
+        return file;
+    }
+
+    @Override
     public void createDirectories(Path path) {
         if (path.getParent() != null) createDirectories(path.getParent());
         if (!names.containsKey(path)) change(new NameChange(parent(path), path, path, new Node(true)));
@@ -480,6 +493,7 @@ public final class SimulatedDisk implements Disk {
         private final Node node;
         private final int openedIn;
         private boolean closed;
+        private boolean isDirect;
 
         OpenFile(Path path, Node node, int openedIn) {
             this.path = path;
@@ -500,6 +514,11 @@ public final class SimulatedDisk implements Disk {
         @Override
         public int alignmentBytes() {
             return SECTOR_BYTES;
+        }
+
+        @Override
+        public boolean isDirect() {
+            return isDirect;
         }
 
         @Override

@@ -27,6 +27,7 @@ final class SimulatedLog {
     private long startOffset;
     private int epoch = 1;
     private int valueCount;
+    private int truncationCount;
     PartitionLog log;
 
     /// One appended batch.
@@ -37,11 +38,15 @@ final class SimulatedLog {
         }
     }
 
-    /// A sync that has been asked for, and what it promises.
-    record Asked(SimulatedLog of, SyncTask task, long end) {
+    /// A sync that has been asked for, and what it promises. After a truncation, only the log's own claim counts.
+    record Asked(SimulatedLog of, PartitionLog log, int truncationCount, SyncTask task, long end) {
+        @SuppressWarnings("ReferenceEquality") // A deleted log has been replaced by another object.
         void onDone() {
-            of.log.onSynced(task);
-            of.durableEnd = Math.max(of.durableEnd, end);
+            if (log != of.log) return;
+            log.onSynced(task);
+            long promised =
+                    truncationCount == of.truncationCount ? end : log.view().durableEndOffset();
+            of.durableEnd = Math.max(of.durableEnd, promised);
         }
     }
 
@@ -90,7 +95,7 @@ final class SimulatedLog {
     }
 
     Asked ask() {
-        return new Asked(this, log.syncTask(), end());
+        return new Asked(this, log, truncationCount, log.syncTask(), end());
     }
 
     void duplicate() {
@@ -122,6 +127,7 @@ final class SimulatedLog {
     void truncate() {
         long middle = startOffset + (end() - startOffset) / 2;
         log.truncateTo(middle);
+        truncationCount++;
         while (!model.isEmpty() && model.getLast().endOffset() > middle) model.removeLast();
         LogView view = log.view();
         if (model.isEmpty()) check(view.endOffset() <= middle, "end " + view.endOffset() + " above " + middle);
@@ -135,6 +141,7 @@ final class SimulatedLog {
     void restartAt() {
         long offset = end() + random.nextInt(100);
         log.restartAt(offset);
+        truncationCount++;
         model.clear();
         startOffset = offset;
         durableEnd = offset;

@@ -464,7 +464,7 @@ public final class CommitJournal implements AutoCloseable {
     private void await(BooleanSupplier isBusy) throws IOException {
         awaitingCount++;
         try {
-            while (isBusy.getAsBoolean()) wait();
+            background.awaitWhile(this, isBusy);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
