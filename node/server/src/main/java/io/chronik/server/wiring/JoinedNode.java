@@ -1,7 +1,6 @@
 package io.chronik.server.wiring;
 
 import io.chronik.host.config.NodeConfig;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.net.peer.PeerAddresses;
 import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.controller.MetadataService;
@@ -72,11 +71,9 @@ public record JoinedNode(
         metadata.addListener(memory);
         metadata.addListener(
                 new HeapReport(memory.limits(), metadata, resources.lanes().lane("heap report")));
+        metadata.addListener(
+                new JournalFormatGate(resources.store()::useNewestFormats, resources.store()::allowOverlappedCommits));
         metadata.addListener(delta -> {
-            if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.OPERATIONS)
-                resources.store().useNewestFormats();
-            if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.FAULT_TOLERANCE)
-                resources.store().allowOverlappedCommits();
             if (delta.after().nodes().size() > 1) resources.store().syncer().allowSpacing();
         });
         metadata.addListener(replicas.throttles());

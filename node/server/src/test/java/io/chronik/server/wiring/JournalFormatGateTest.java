@@ -1,0 +1,29 @@
+package io.chronik.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.MetadataVersions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JournalFormatGateTest {
+    @ParameterizedTest
+    @CsvSource({"1, ''", "4, ''", "5, chronJr3", "7, chronJr3", "8, chronJr3 chronJr4"})
+    void aFormatIsAllowedOnlyFromItsMetadataVersionOn(short version, String expected) {
+        // Given
+        List<String> allowed = new ArrayList<>();
+        var gate = new JournalFormatGate(() -> allowed.add("chronJr3"), () -> allowed.add("chronJr4"));
+        ClusterImage image = ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, version));
+
+        // When
+        gate.onImage(ImageDelta.whole(ClusterImage.EMPTY, image));
+
+        // Then
+        assertThat(String.join(" ", allowed)).isEqualTo(expected);
+    }
+}
