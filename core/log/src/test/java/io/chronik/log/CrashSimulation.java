@@ -331,12 +331,19 @@ final class CrashSimulation {
         if (dice == 0) crashIn(Case.CRASH_IN_A_RESET, () -> truncate(log));
         else if (dice == 1) crashIn(Case.CRASH_IN_A_COMMIT, () -> appendAndSync(log));
         else {
+            if (dice == 2) writeWhileTheOtherHalfIsNeeded(log);
             crashIn(Case.CRASH_IN_A_SWITCH_OF_HALVES, () -> {
                 switchHalves();
                 appendAndSync(log);
             });
         }
         restart(random.nextInt(4) > 0);
+    }
+
+    private void writeWhileTheOtherHalfIsNeeded(SimulatedLog log) throws IOException {
+        switchHalves();
+        appendAndSync(log);
+        journalThread.runPending();
     }
 
     private void appendAndSync(SimulatedLog log) throws IOException {

@@ -313,10 +313,7 @@ class AimedMutantsTest {
     static List<Arguments> overlappedCommits() {
         String journal = "log.sync.OverlappedJournalTest";
         return List.of(
-                aimed(
-                        mutant("an overtaken write is damage", "JournalReplay", " - newest.unfinished()", ""),
-                        journal,
-                        "aWriteThatHasOvertakenALostOneIsATornTail"),
+                aimed(JournalMutants.OVERTAKEN_WRITE_IS_DAMAGE, journal, "aWriteThatHasOvertakenALostOneIsATornTail"),
                 aimed(
                         mutant(
                                 "any missing record is torn",
@@ -326,17 +323,28 @@ class AimedMutantsTest {
                         journal,
                         "aRecordThatWasDurableBeforeTheNewestBeganIsStillDamage"),
                 aimed(
-                        mutant(
-                                "a reset overtakes a write",
-                                "CommitJournal",
-                                "syncing || writes.areInProgress()",
-                                "syncing"),
+                        JournalMutants.RESET_OVERTAKES_WRITE,
                         journal,
                         "aTruncationWaitsForTheWritesInProgressAndLetsNoneBegin"),
                 aimed(
                         mutant("a commit ends before its write", "OverlappedCommits", " && oldest.isWritten", ""),
                         "log.sync.OverlappedCommitsTest",
-                        "aCommitEndsOnlyAfterAllEarlierOnes"));
+                        "aCommitEndsOnlyAfterAllEarlierOnes"),
+                aimed(
+                        mutant("overlapping needs no metadata version", "CommitJournal", "allowsOverlap && ", ""),
+                        "log.sync.SlowDiskTest",
+                        "theOverlappedFormatIsNotWrittenUntilItIsAllowed"));
+    }
+
+    static List<Arguments> tornWrites() {
+        String torn = "log.sync.TornJournalTest";
+        return List.of(
+                aimed(JournalMutants.NEEDED_HALF_IS_REUSED, torn, "theFirstWriteAfterASwitchOfHalvesLeavesNoGap"),
+                aimed(
+                        mutant("no page is kept for an empty record", "CommitJournal", " + reservedBytes <=", " <="),
+                        torn,
+                        "aRecordThatNeedsTheOtherHalfLeavesTheLastPageFree"),
+                aimed(JournalMutants.START_OVERWRITES_FIRST_PAGE, torn, "theResetOfAStartBringsNoTruncatedRecordBack"));
     }
 
     private static Arguments aimed(Mutant mutant, String testClass, String method) {
@@ -344,7 +352,7 @@ class AimedMutantsTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"repairs", "logStarts", "elections", "metadata", "overlappedCommits"})
+    @MethodSource({"repairs", "logStarts", "elections", "metadata", "overlappedCommits", "tornWrites"})
     void isFoundByItsTest(Mutant mutant, String testClass, String method, @TempDir Path directory)
             throws ReflectiveOperationException {
         assertThat(MutantCode.of(mutant).fails(testClass, method, directory)).isTrue();

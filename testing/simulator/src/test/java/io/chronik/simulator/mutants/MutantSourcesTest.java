@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillAppliesAndCompiles() {
-        assertAll(Stream.of(Mutants.ALL, TailMutants.ALL, QueueMutants.ALL, TierMutants.ALL)
+        assertAll(Stream.of(Mutants.ALL, TailMutants.ALL, JournalMutants.ALL, QueueMutants.ALL, TierMutants.ALL)
                 .flatMap(List::stream)
                 .map(mutant -> () -> {
                     var _ = MutantCode.of(mutant);

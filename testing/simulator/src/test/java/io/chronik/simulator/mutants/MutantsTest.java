@@ -46,10 +46,24 @@ class MutantsTest {
     @ParameterizedTest
     @MethodSource("tailMutants")
     void isFoundByCrashes(Mutant mutant) {
-        MutantCode code = MutantCode.of(mutant);
+        assertThat(crashesFind(mutant, 0)).isTrue();
+    }
 
-        assertThat(LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, CRASH_SEEDS))
-                        .anyMatch(seed -> code.runCrashes(seed).isPresent()))
-                .isTrue();
+    static List<Mutant> journalMutants() {
+        return JournalMutants.ALL;
+    }
+
+    @ParameterizedTest
+    @MethodSource("journalMutants")
+    void isFoundByCrashesOnASlowDisk(Mutant mutant) {
+        assertThat(crashesFind(mutant, JournalMutants.FIRST_SEED)).isTrue();
+    }
+
+    private static boolean crashesFind(Mutant mutant, long firstSeed) {
+        MutantCode code = MutantCode.of(mutant);
+        return LongStream.concat(
+                        mutant.seeds().stream().mapToLong(seed -> seed),
+                        LongStream.range(firstSeed, firstSeed + CRASH_SEEDS))
+                .anyMatch(seed -> code.runCrashes(seed).isPresent());
     }
 }
