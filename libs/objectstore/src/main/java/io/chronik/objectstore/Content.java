@@ -12,8 +12,14 @@ public interface Content {
     /// The CRC-32C of all bytes.
     int crc32c();
 
-    /// Called once for each attempt, on a thread of the store. The stream may block on the disk. If it throws, the
-    /// object is not written.
+    /// Whether the stream throws rather than hand out a byte that [#crc32c] does not cover, so that the bytes need not
+    /// be summed again before they are sent.
+    default boolean checksItself() {
+        return false;
+    }
+
+    /// Called once for each attempt, on a thread of the store, which also reads and closes the stream. The stream may
+    /// block on the disk. If it throws, the object is not written.
     InputStream open() throws IOException;
 
     static Content of(byte[] bytes) {

@@ -1,6 +1,5 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.ObjectAddress;
@@ -17,7 +16,6 @@ import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
 import io.chronik.tiers.format.SegmentContent;
 import io.chronik.tiers.upkeep.MergePolicy;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -71,10 +69,6 @@ final class Upload {
         }
     }
 
-    private interface Work {
-        void run() throws IOException;
-    }
-
     /// `throttle` is called on the lane; see [Copier#throttle].
     Upload(
             Copier.Ports ports,
@@ -122,7 +116,7 @@ final class Upload {
         return step.extent() == Step.Extent.APPEND;
     }
 
-    private void begin(Manifest previous) throws IOException {
+    private void begin(Manifest previous) {
         manifest = previous.from(base.startOffset());
         if (!previous.segments().isEmpty()
                 && previous.segments().getLast().location().equals(location)) {
@@ -157,18 +151,23 @@ final class Upload {
         manifest = manifest.before(baseOffset);
         endOffset = baseOffset;
         open = List.of();
+        reserve(Math.min(RemoteLogs.sizeBytes(merged), sizes.blockBytes()));
     }
 
-    private void next() throws IOException {
+    private void next() {
         while (wantsMore()) {
             SegmentBuilder builder = new SegmentBuilder(endOffset, open, sizes.blockBytes());
             long limitOffset = Math.min(sources.getFirst().nextOffset(), step.limitOffset());
+            Runnable restoreCache = local.cacheRestorer(endOffset, limitOffset, sizes.objectBytes());
+            reserve(Math.min(sources.getFirst().sizeBytes(), sizes.blockBytes()));
             boolean isExhausted = scan(builder, limitOffset);
             if (isExhausted && limitOffset == step.limitOffset()) sources.clear();
             else if (isExhausted) sources.removeFirst();
             if (builder.sizeBytes() > 0) {
-                upload(builder.build(
-                        location, leaderEpoch(), generation, ports.ids().getAsLong(), planned.nowMs()));
+                upload(
+                        builder.build(
+                                location, leaderEpoch(), generation, ports.ids().getAsLong(), planned.nowMs()),
+                        restoreCache);
                 return;
             }
         }
@@ -183,27 +182,28 @@ final class Upload {
     }
 
     /// Returns false if the object is full before `limitOffset`.
-    private boolean scan(SegmentBuilder builder, long limitOffset) throws IOException {
+    private boolean scan(SegmentBuilder builder, long limitOffset) {
+        int neededBytes = 0;
         while (builder.endOffset() < limitOffset) {
             int roomBytes = sizes.objectBytes() - builder.sizeBytes();
             if (roomBytes <= 0) return false;
-            local.awaitReadTurn(builder.endOffset(), sizes.blockBytes());
-            try (LogSlice slice =
-                    local.read(builder.endOffset(), limitOffset, Math.min(roomBytes, sizes.blockBytes()), true)) {
-                int size = slice.sizeBytes();
-                if (size == 0) return true;
-                if (size > roomBytes && builder.sizeBytes() > 0) return false;
-                if (size > buffer.capacity()) {
-                    buffer = ByteBuffer.allocate(Math.max(size, Math.min(2 * size, sizes.blockBytes())));
-                }
-                slice.copyTo(buffer.clear().limit(size));
-            }
-            builder.add(buffer.flip());
+            buffer.clear().limit(Math.min(buffer.capacity(), Math.max(roomBytes, neededBytes)));
+            local.awaitReadTurn(builder.endOffset(), buffer.limit());
+            int size = local.readInto(builder.endOffset(), limitOffset, buffer);
+            if (size == 0) return true;
+            if (size > roomBytes && builder.sizeBytes() > 0) return false;
+            neededBytes = size > buffer.limit() ? size : 0;
+            if (neededBytes == 0) builder.add(buffer.flip());
+            else reserve(neededBytes);
         }
         return true;
     }
 
-    private void upload(SegmentBuilder.Built built) {
+    private void reserve(long bytes) {
+        if (bytes > buffer.capacity()) buffer = ByteBuffer.allocate(Math.toIntExact(bytes));
+    }
+
+    private void upload(SegmentBuilder.Built built, Runnable restoreCache) {
         RemoteSegment segment = built.segment();
         manifest = manifest.append(segment, built.epochs());
         open = built.open();
@@ -211,7 +211,11 @@ final class Upload {
         sizeBytes += segment.sizeBytes();
         segmentCount++;
         if (!wantsMore()) requireFewOpen();
-        ports.lane().execute(() -> putWhenAllowed(segment.key(), new SegmentContent(local, built)));
+        Runnable then = () -> {
+            restoreCache.run();
+            next();
+        };
+        ports.lane().execute(() -> putWhenAllowed(segment.key(), new SegmentContent(local, built), then));
     }
 
     private void requireFewOpen() {
@@ -220,10 +224,10 @@ final class Upload {
                 + ", and a copy can end only where at most " + CopyCommit.MAX_OPEN_TRANSACTIONS + " are.");
     }
 
-    private void putWhenAllowed(String key, Content content) {
+    private void putWhenAllowed(String key, Content content, Runnable then) {
         long pauseMs = isCancelled ? 0 : throttle.applyAsLong(content.sizeBytes());
-        if (pauseMs == 0) run(() -> put(key, content, this::next));
-        else ports.lane().after(Math.min(pauseMs, MAX_PAUSE_MS), () -> putWhenAllowed(key, content));
+        if (pauseMs == 0) run(() -> put(key, content, then));
+        else ports.lane().after(Math.min(pauseMs, MAX_PAUSE_MS), () -> putWhenAllowed(key, content, then));
     }
 
     private void finish() {
@@ -277,7 +281,7 @@ final class Upload {
         }
     }
 
-    private void put(String key, Content content, Work then) {
+    private void put(String key, Content content, Runnable then) {
         OptionalLong current = ports.access().generation();
         if (current.isEmpty()) throw new Abandoned("This node cannot write to the object store at the moment.");
         if (current.getAsLong() > generation + 1) throw new Abandoned(LedPartition.TOO_SLOW);
@@ -309,15 +313,15 @@ final class Upload {
         return planned.view().leaderEpoch();
     }
 
-    private void onDisk(Work work) {
+    private void onDisk(Runnable work) {
         ports.disk().execute(() -> run(work));
     }
 
-    private void run(Work work) {
+    private void run(Runnable work) {
         try {
             if (isCancelled) throw new Abandoned("The upload was cancelled.");
             work.run();
-        } catch (IOException | RuntimeException failure) {
+        } catch (RuntimeException failure) {
             done.completeExceptionally(failure);
         }
     }

@@ -21,7 +21,6 @@ public final class SegmentBuilder {
     private final Map<Long, OpenTransaction> open = new LinkedHashMap<>();
     private final List<SegmentIndex.Block> blocks = new ArrayList<>();
     private final List<SegmentIndex.Abort> aborts = new ArrayList<>();
-    private final CRC32C objectCrc = new CRC32C();
     private final CRC32C blockCrc = new CRC32C();
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
     private long endOffset;
@@ -83,7 +82,6 @@ public final class SegmentBuilder {
             at += size;
         }
         blockCrc.update(batches.slice(unsummed, batches.limit() - unsummed));
-        objectCrc.update(batches.duplicate());
     }
 
     public long endOffset() {
@@ -100,7 +98,6 @@ public final class SegmentBuilder {
         endBlock();
         SegmentIndex index = new SegmentIndex(blocks, aborts);
         byte[] indexBytes = index.encode();
-        objectCrc.update(indexBytes);
         long maxTimestamp = blocks.stream()
                 .mapToLong(SegmentIndex.Block::maxTimestamp)
                 .max()
@@ -121,7 +118,7 @@ public final class SegmentBuilder {
                         .mapToLong(OpenTransaction::firstOffset)
                         .min()
                         .orElse(RemoteSegment.NONE));
-        return new Built(segment, index, indexBytes, (int) objectCrc.getValue(), List.copyOf(open.values()), epochs);
+        return new Built(segment, index, indexBytes, index.objectCrc32c(), List.copyOf(open.values()), epochs);
     }
 
     private void verify(ByteBuffer batches, int at) {

@@ -1,13 +1,16 @@
 package io.chronik.tiers.format;
 
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.objectstore.Content;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 
@@ -33,6 +36,11 @@ public final class SegmentContent implements Content {
     }
 
     @Override
+    public boolean checksItself() {
+        return true;
+    }
+
+    @Override
     public InputStream open() {
         return new SequenceInputStream(new Blocks(), new ByteArrayInputStream(built.indexBytes()));
     }
@@ -40,11 +48,16 @@ public final class SegmentContent implements Content {
     private final class Blocks extends InputStream {
         private final Iterator<SegmentIndex.Block> blocks =
                 built.index().blocks().iterator();
-        private final ByteBuffer buffer = ByteBuffer.allocate(built.index().blocks().stream()
-                        .mapToInt(SegmentIndex.Block::sizeBytes)
-                        .max()
-                        .orElseThrow())
-                .limit(0);
+        private final int maxBlockBytes = built.index().blocks().stream()
+                .mapToInt(SegmentIndex.Block::sizeBytes)
+                .max()
+                .orElseThrow();
+
+        /// A read into the heap would be copied once more.
+        private final Arena arena = Arena.ofConfined();
+
+        private final ByteBuffer buffer =
+                arena.allocate(maxBlockBytes).asByteBuffer().limit(0);
 
         @Override
         public int read() throws IOException {
@@ -59,13 +72,18 @@ public final class SegmentContent implements Content {
             return count;
         }
 
+        @Override
+        public void close() {
+            if (arena.scope().isAlive()) arena.close();
+        }
+
         private boolean fill() throws IOException {
             if (buffer.hasRemaining()) return true;
             if (!blocks.hasNext()) return false;
             SegmentIndex.Block block = blocks.next();
             boolean isRead = false;
             try {
-                isRead = read(block) && block.matches(buffer.flip());
+                isRead = isUnchanged(block) || (read(block) && block.matches(buffer.flip()));
             } catch (RuntimeException failure) {
                 throw new IOException("cannot read the log at offset " + block.baseOffset() + ": " + failure, failure);
             } finally {
@@ -74,6 +92,19 @@ public final class SegmentContent implements Content {
             if (!isRead)
                 throw new IOException("the log changed at offset " + block.baseOffset() + " during its upload");
             return true;
+        }
+
+        /// Reads the block without verifying its batches, which the scan has done for bytes with this checksum.
+        /// Whatever
+        /// is wrong is left to the verified read, which reports damage and follows a replaced file.
+        private boolean isUnchanged(SegmentIndex.Block block) {
+            if (log.damaged()) return false;
+            try (LogSlice slice = log.locate(block.baseOffset(), block.endOffset(), block.sizeBytes(), false)) {
+                slice.copyTo(buffer.clear());
+                return block.matches(buffer.flip());
+            } catch (IOException | LogDamaged | LogFailure _) {
+                return false;
+            }
         }
 
         private boolean read(SegmentIndex.Block block) throws IOException {

@@ -17,6 +17,9 @@ public record SegmentIndex(List<Block> blocks, List<Abort> aborts) {
 
     private static final int ENTRY_BYTES = 24;
 
+    /// Of CRC-32C. Bit 31 is the coefficient of x^0.
+    private static final int POLYNOMIAL = 0x82F63B78;
+
     /// Whole batches at `position` in the object, which cover the offsets [baseOffset, endOffset).
     public record Block(int position, int sizeBytes, long baseOffset, long endOffset, long maxTimestamp, int crc32c) {
         /// Whether the remaining bytes of `batches` are this block. Does not change the buffer's position.
@@ -36,6 +39,32 @@ public record SegmentIndex(List<Block> blocks, List<Abort> aborts) {
     /// The index of the first block that ends above `offset`, or the number of blocks if there is none.
     public int blockAt(long offset) {
         return Manifest.firstAbove(blocks, Block::endOffset, offset);
+    }
+
+    /// The checksum of the whole object, which follows from those of its blocks.
+    public int objectCrc32c() {
+        int crc = 0;
+        for (Block block : blocks) crc = shifted(crc, block.sizeBytes) ^ block.crc32c;
+        byte[] encoded = encode();
+        return shifted(crc, encoded.length) ^ BatchHeader.checksum(ByteBuffer.wrap(encoded), 0, encoded.length);
+    }
+
+    /// What the checksum of some bytes contributes when `sizeBytes` follow: crc * x^(8 * sizeBytes).
+    private static int shifted(int crc, int sizeBytes) {
+        int result = crc;
+        int power = Integer.MIN_VALUE >>> Byte.SIZE;
+        for (int left = sizeBytes; left > 0; left >>= 1, power = product(power, power)) {
+            if ((left & 1) != 0) result = product(result, power);
+        }
+        return result;
+    }
+
+    private static int product(int one, int other) {
+        int sum = 0;
+        for (int bits = one, term = other; bits != 0; bits <<= 1, term = (term >>> 1) ^ ((term & 1) * POLYNOMIAL)) {
+            if (bits < 0) sum ^= term;
+        }
+        return sum;
     }
 
     public byte[] encode() {

@@ -14,6 +14,7 @@ import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.format.RemoteSegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,16 @@ final class TieredLog implements LogView {
     @Override
     public boolean isCached(long offset, long bytes) {
         return offset >= local.startOffset() && local.isCached(offset, bytes);
+    }
+
+    @Override
+    public int readInto(long fromOffset, long limitOffset, ByteBuffer target) {
+        return local.readInto(fromOffset, limitOffset, target);
+    }
+
+    @Override
+    public Runnable cacheRestorer(long fromOffset, long limitOffset, int maxBytes) {
+        return local.cacheRestorer(fromOffset, limitOffset, maxBytes);
     }
 
     @Override

@@ -12,9 +12,6 @@ import java.util.concurrent.CompletableFuture;
 /// A segment object of another store, downloaded in windows while it is uploaded. Its checksum follows from those in
 /// its index, so it is downloaded only once.
 final class ForeignContent implements Content {
-    /// Of CRC-32C. Bit 31 is the coefficient of x^0.
-    private static final int POLYNOMIAL = 0x82F63B78;
-
     private final StoredSegment source;
     private final SegmentIndex index;
     private final int windowBytes;
@@ -40,28 +37,7 @@ final class ForeignContent implements Content {
 
     @Override
     public int crc32c() {
-        int crc = 0;
-        for (SegmentIndex.Block block : index.blocks()) crc = shifted(crc, block.sizeBytes()) ^ block.crc32c();
-        return shifted(crc, source.segment().indexBytes())
-                ^ Content.of(index.encode()).crc32c();
-    }
-
-    /// What the checksum of some bytes contributes when `sizeBytes` follow: crc * x^(8 * sizeBytes).
-    private static int shifted(int crc, int sizeBytes) {
-        int result = crc;
-        int power = Integer.MIN_VALUE >>> Byte.SIZE;
-        for (int left = sizeBytes; left > 0; left >>= 1, power = product(power, power)) {
-            if ((left & 1) != 0) result = product(result, power);
-        }
-        return result;
-    }
-
-    private static int product(int one, int other) {
-        int sum = 0;
-        for (int bits = one, term = other; bits != 0; bits <<= 1, term = (term >>> 1) ^ ((term & 1) * POLYNOMIAL)) {
-            if (bits < 0) sum ^= term;
-        }
-        return sum;
+        return index.objectCrc32c();
     }
 
     @Override

@@ -95,6 +95,11 @@ public interface Disk {
         return false;
     }
 
+    /// Whether the page cache has nothing of [from, to) of a file. False if that cannot be determined.
+    default boolean isUncached(Path path, long from, long to) {
+        return false;
+    }
+
     /// How many bytes this process has read from storage, not counting the page cache. 0 where that is unknown.
     default long readBytes() {
         return 0;

@@ -172,6 +172,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public boolean isUncached(Path path, long from, long to) {
+        return LinuxPageCache.lacks(path, from, to);
+    }
+
+    @Override
     public long readBytes() {
         return ProcessIo.count("read_bytes").orElse(0);
     }

@@ -28,13 +28,21 @@ final class LinuxPageCache {
 
     /// False if the file is gone, before Linux 6.5, and with pages larger than 4 KiB.
     static boolean has(Path path, long from, long to) {
+        return from < to && cachedPages(path, from, to) >= Math.ceilDiv(to, Disk.PAGE_BYTES) - from / Disk.PAGE_BYTES;
+    }
+
+    /// False if the file is gone, and before Linux 6.5.
+    static boolean lacks(Path path, long from, long to) {
+        return from < to && cachedPages(path, from, to) == 0;
+    }
+
+    /// -1 if it is unknown.
+    private static long cachedPages(Path path, long from, long to) {
         LinuxCalls calls = LinuxCalls.here().orElse(null);
-        if (calls == null || from >= to) return false;
         try {
-            long pages = Math.ceilDiv(to, Disk.PAGE_BYTES) - from / Disk.PAGE_BYTES;
-            return cachedPages(calls, path, from, to) >= pages;
+            return calls == null ? -1 : cachedPages(calls, path, from, to);
         } catch (IOException unknown) {
-            return false;
+            return -1;
         }
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// page cache can still have what the disk has lost. Blocks.
 record DiskCheck(LogState state) {
     /// Pages are dropped in pieces of this size, each as the scrub reaches it. No page cache folio is larger.
-    private static final long PIECE_BYTES = 2 << 20;
+    static final long PIECE_BYTES = 2 << 20;
 
     /// See [LogView#verify].
     LogView.Verified verify(long fromOffset, long limitOffset, int maxBytes, HeaderReplay.Sink headers)

@@ -15,12 +15,14 @@ import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.log.sync.DurableMark;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The immutable [LogView] that a log publishes after each change.
 ///
@@ -154,7 +156,27 @@ public record LogState(
     }
 
     @Override
+    public int readInto(long fromOffset, long limitOffset, ByteBuffer target) {
+        int roomBytes = target.remaining();
+        ReadResult result = tryRead(fromOffset, limitOffset, roomBytes, true, target);
+        if (result instanceof ReadResult.OutOfRange(long start, long end))
+            throw new OffsetOutOfRange(fromOffset, start, end);
+        try (LogSlice slice = (LogSlice) result) {
+            boolean isCopied = target.remaining() < roomBytes;
+            if (!isCopied && slice.sizeBytes() <= roomBytes) slice.copyTo(target);
+            return slice.sizeBytes();
+        } catch (IOException e) {
+            throw LogFailure.of("read at offset " + fromOffset, e);
+        }
+    }
+
+    @Override
     public ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
+        return tryRead(fromOffset, limitOffset, maxBytes, atLeastOne, null);
+    }
+
+    private ReadResult tryRead(
+            long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne, @Nullable ByteBuffer copy) {
         if (fromOffset < startOffset || fromOffset > endOffset) {
             return new ReadResult.OutOfRange(startOffset, endOffset);
         }
@@ -164,14 +186,15 @@ public record LogState(
             for (int i = indexOf(fromOffset); i < segments.size() && fromOffset < limit; i++) {
                 if (segments.get(i).baseOffset() >= limit) break;
                 SliceFinder finder = new SliceFinder(this, i);
-                Optional<LogSlice> slice = finder.find(fromOffset, limit, maxBytes, atLeastOne);
+                Optional<LogSlice> slice = finder.find(fromOffset, limit, maxBytes, atLeastOne, copy);
                 if (slice.isPresent()) return slice.get();
             }
             return new FileSlice.Empty(fromOffset);
         } catch (NoSuchFileException replacedMeanwhile) {
             if (isTruncated()) throw LogFailure.of("the log was truncated during a read", replacedMeanwhile);
             LogState newer = newer(replacedMeanwhile);
-            return newer.tryRead(fromOffset, limitOffset, maxBytes, atLeastOne);
+            if (copy != null) copy.position(copy.limit() - maxBytes);
+            return newer.tryRead(fromOffset, limitOffset, maxBytes, atLeastOne, copy);
         } catch (LogDamaged e) {
             if (!isTruncated()) throw e;
             throw new LogFailure("the log was truncated during a read at offset " + fromOffset, e, false);
@@ -189,6 +212,11 @@ public record LogState(
     @Override
     public boolean isCached(long offset, long bytes) {
         return !segments.isEmpty() && new SliceFinder(this, indexOf(offset)).isCached(offset, bytes);
+    }
+
+    @Override
+    public Runnable cacheRestorer(long fromOffset, long limitOffset, int maxBytes) {
+        return isInMemory(fromOffset) ? () -> {} : UncachedPieces.of(this, fromOffset, limitOffset, maxBytes)::drop;
     }
 
     @Override

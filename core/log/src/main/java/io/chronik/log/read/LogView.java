@@ -7,6 +7,7 @@ import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.SegmentInfo;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -98,7 +99,7 @@ public interface LogView {
     ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
 
     /// Like [#read], but the batches are neither read nor verified. The slice is for measuring, or for loading
-    /// into the page cache, and must not be sent.
+    /// into the page cache. It must not be sent, unless it matches a checksum from a verified read.
     default LogSlice locate(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
         return read(fromOffset, limitOffset, maxBytes, atLeastOne);
     }
@@ -124,6 +125,15 @@ public interface LogView {
             case ReadResult.Pending pending -> throw new NotLoaded(pending.ready());
         };
     }
+
+    /// Like [#read] of local batches, but it appends them to `target` while it verifies them, and so reads the file
+    /// only once. Returns their size. If that exceeds the room in `target`, it is the size of the first batch, and
+    /// nothing was appended.
+    int readInto(long fromOffset, long limitOffset, ByteBuffer target);
+
+    /// Call it before a bulk read of at most `maxBytes` of [fromOffset, limitOffset) in one local segment. The result
+    /// drops the parts of that range from the page cache that are not in it now. Both may block.
+    Runnable cacheRestorer(long fromOffset, long limitOffset, int maxBytes);
 
     /// The first record at or after `timestampMs` among records below `limitOffset` (ListOffsets by timestamp).
     Optional<TimestampAndOffset> firstAtOrAfter(long timestampMs, long limitOffset);

@@ -9,7 +9,9 @@ import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the slice of one segment for a read. Batch boundaries come from [RecentBatches] where possible, so that a
 /// read at the end of the log needs no disk access, and otherwise from the index and the headers that follow.
@@ -27,12 +29,16 @@ final class SliceFinder {
         this.end = state.endPosition(index);
     }
 
-    /// Empty if the segment has nothing at or above `fromOffset`.
-    Optional<LogSlice> find(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) throws IOException {
+    /// Empty if the segment has nothing at or above `fromOffset`. Batches that it verifies are also appended to `copy`,
+    /// which has room for exactly `maxBytes`.
+    Optional<LogSlice> find(
+            long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne, @Nullable ByteBuffer copy)
+            throws IOException {
         if (state.nextOffset(index) <= fromOffset) return Optional.empty();
         long recent = recent(fromOffset);
         if (isOnlyFromMemory(fromOffset, recent)) return locate(fromOffset, limitOffset, maxBytes, atLeastOne);
         try (BatchCursor cursor = state.cursor(index)) {
+            if (copy != null) cursor.copyInto(copy);
             if (recent < 0) cursor.seek(fromOffset);
             else cursor.startAt(RecentBatches.positionOf(recent), segment.baseOffset() + (recent >>> 32));
             cursor.expect(maxBytes);
@@ -42,7 +48,7 @@ final class SliceFinder {
             boolean fits = atLeastOne || cursor.nextPosition() - cursor.position() <= maxBytes;
             return Optional.of(
                     fits && cursor.nextOffset() <= limitOffset
-                            ? verified(cursor, limitOffset, maxBytes)
+                            ? verified(cursor, limitOffset, maxBytes, copy)
                             : new FileSlice.Empty(fromOffset));
         }
     }
@@ -60,12 +66,14 @@ final class SliceFinder {
     }
 
     /// The batch at `cursor`, and the intact ones that directly follow it.
-    private LogSlice verified(BatchCursor cursor, long limitOffset, int maxBytes) throws IOException {
+    private LogSlice verified(BatchCursor cursor, long limitOffset, int maxBytes, @Nullable ByteBuffer copy)
+            throws IOException {
         long baseOffset = cursor.baseOffset();
         int start = cursor.position();
         int sizeBytes;
         do {
             sizeBytes = cursor.nextPosition() - start;
+            if (copy != null && sizeBytes <= maxBytes) copy.position(copy.limit() - maxBytes + sizeBytes);
         } while (cursor.nextOffset() < limitOffset
                 && cursor.peekSizeBytes() <= maxBytes - sizeBytes
                 && cursor.next()

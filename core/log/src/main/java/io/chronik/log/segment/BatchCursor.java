@@ -73,6 +73,12 @@ public final class BatchCursor implements AutoCloseable {
         known = List.of();
     }
 
+    /// Call it before the cursor moves. Whenever the cursor is at a batch that fits into `target`, the bytes that it
+    /// verified are at the target's position. The caller keeps them by advancing that position.
+    public void copyInto(ByteBuffer target) {
+        scanner.copyInto(target);
+    }
+
     /// Starts at a batch whose position and base offset are known.
     public void startAt(int batchPosition, long baseOffset) {
         nextPosition = batchPosition;

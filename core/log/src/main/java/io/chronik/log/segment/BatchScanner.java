@@ -6,6 +6,7 @@ import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Looks for valid batches in a segment file. All positions are file positions. Not thread-safe.
 public final class BatchScanner implements AutoCloseable {
@@ -18,6 +19,7 @@ public final class BatchScanner implements AutoCloseable {
     private final int end;
     private final ByteBuffer header = ByteBuffer.allocate(EndMarker.MAX_BYTES);
     private final CRC32C crc = new CRC32C();
+    private @Nullable ByteBuffer copies;
 
     public BatchScanner(FileWindow.Source file, int end) {
         this.window = new FileWindow(file, end);
@@ -30,6 +32,11 @@ public final class BatchScanner implements AutoCloseable {
 
     void readAheadTo(long position) {
         window.readAheadTo(position);
+    }
+
+    /// See [BatchCursor#copyInto].
+    void copyInto(ByteBuffer target) {
+        copies = target;
     }
 
     /// Whether the disk has failed to read something at or after `position`.
@@ -54,8 +61,11 @@ public final class BatchScanner implements AutoCloseable {
     public boolean batchAt(int position) throws IOException {
         if (!headerAt(position)) return false;
         crc.reset();
+        ByteBuffer copy = copies != null && sizeBytes() <= copies.remaining() ? copies : null;
+        if (copy != null) copy.put(copy.position(), header, 0, BatchHeader.ATTRIBUTES_AT);
         for (int at = position + BatchHeader.ATTRIBUTES_AT, to = position + sizeBytes(); at < to; ) {
             ByteBuffer piece = window.piece(at, to);
+            if (copy != null) copy.put(copy.position() + at - position, piece, 0, piece.remaining());
             at += piece.remaining();
             crc.update(piece);
         }

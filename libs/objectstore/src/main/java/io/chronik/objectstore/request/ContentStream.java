@@ -46,9 +46,10 @@ public final class ContentStream extends InputStream {
         }
         if (count < 0)
             throw request.failure(Kind.CONTENT, "its content ended " + remainingBytes + " bytes early.", null);
-        crc.update(buffer, offset, count);
+        boolean isSummed = !content.checksItself();
+        if (isSummed) crc.update(buffer, offset, count);
         remainingBytes -= count;
-        if (remainingBytes == 0 && (int) crc.getValue() != content.crc32c()) {
+        if (isSummed && remainingBytes == 0 && (int) crc.getValue() != content.crc32c()) {
             throw request.failure(Kind.CONTENT, "its content does not match its checksum.", null);
         }
         request.onTransferred(count);
