@@ -429,6 +429,14 @@ public final class SimulatedDisk implements Disk {
     /// What was dropped, `name from-to`, in order. A range with dirty pages stays.
     public final List<String> droppedParts = new ArrayList<>();
 
+    /// The positions from which [#isUncached] is true.
+    public final List<Long> uncachedPositions = new ArrayList<>();
+
+    @Override
+    public boolean isUncached(Path path, long from, long to) {
+        return uncachedPositions.contains(from);
+    }
+
     @Override
     public void dropCached(Path path, long from, long to) {
         for (Change change : node(path).changes) {

@@ -84,6 +84,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     private static final long EPOCH_MS = 1_000_000_000;
 
     final VirtualTime time = new VirtualTime();
+    final SimulatedDisk disk = new SimulatedDisk();
     final MemoryStore store = new MemoryStore();
     final MemoryStore source = new MemoryStore("s3://memory/source");
     final List<Partition> partitions = new ArrayList<>();
@@ -123,7 +124,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     private final Random random = new Random(1);
     private final ManualSyncer syncer = new ManualSyncer();
     private final FileLogStore logs = FileLogStore.open(
-            new SimulatedDisk(),
+            disk,
             Path.of("/data"),
             LogStoreOptions.defaults(),
             cause -> {

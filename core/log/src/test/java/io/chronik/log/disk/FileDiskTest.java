@@ -56,6 +56,19 @@ class FileDiskTest {
     }
 
     @Test
+    void aRangeIsUncachedOnlyIfNoneOfItsPagesIsCached() throws Exception {
+        // Given
+        Disk disk = new FileDisk();
+        Path path = Files.write(directory.resolve("file"), new byte[10_000]);
+        assumeTrue(disk.isCached(path, 0, 1), "needs cachestat");
+
+        // Then
+        assertThat(disk.isUncached(path, 4 << 20, 6 << 20)).isTrue();
+        assertThat(disk.isUncached(path, 0, 2 << 20)).isFalse();
+        assertThat(disk.isUncached(directory.resolve("missing"), 0, 1)).isFalse();
+    }
+
+    @Test
     void theTimeOfTheLastWriteIsThatOfTheClock() throws Exception {
         // Given
         long beforeMs = System.currentTimeMillis();
