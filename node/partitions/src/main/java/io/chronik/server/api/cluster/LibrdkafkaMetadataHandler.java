@@ -12,6 +12,7 @@ import io.chronik.server.controller.MetadataService;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.requests.MetadataRequest;
 
@@ -19,7 +20,7 @@ import org.apache.kafka.common.requests.MetadataRequest;
 /// (`docs/design/replication.md`):
 ///
 /// - It asks at once when a broker's connection closes, and if the response still names that broker as a leader, not
-///   again before its next one-second scan. So the response waits for [LeaderChecks].
+///   again before its next one-second scan. So the response waits for [LeaderChecks], and [FirstElections].
 /// - If one response both moves a partition and omits its former leader, it may forget the new leader until the next
 ///   scan. So the response has the [ListedNodes], which include a node that has just been fenced.
 ///
@@ -35,19 +36,23 @@ public final class LibrdkafkaMetadataHandler implements ApiHandler {
     private final MetadataHandler ordinary;
     private final MetadataHandler withJustFenced;
     private final LeaderChecks checks;
+    private final FirstElections elections;
     private final Environment environment;
 
     public LibrdkafkaMetadataHandler(MetadataService metadata, MetadataHandler ordinary, Environment environment) {
         ListedNodes listed = new ListedNodes(environment.lane::nowMs);
         LeaderChecks leaders = new LeaderChecks(metadata::image, environment.peers, environment.lane);
+        FirstElections first = new FirstElections(environment.lane);
         this.metadata = metadata;
         this.ordinary = ordinary;
         this.withJustFenced = ordinary.listing(listed::contains);
         this.checks = leaders;
+        this.elections = first;
         this.environment = environment;
         metadata.addListener(delta -> {
             listed.onImage(delta.after());
             leaders.onImage();
+            first.onImage();
         });
     }
 
@@ -59,13 +64,17 @@ public final class LibrdkafkaMetadataHandler implements ApiHandler {
             return;
         }
         Set<Integer> leaders = otherLeaders(topics);
-        if (leaders.isEmpty()) {
+        boolean lacksLeader = lacksLeader(topics);
+        if (leaders.isEmpty() && !lacksLeader) {
             withJustFenced.handle(request);
             return;
         }
         Executor responder =
                 SlowRequestOffloader.isShort(request, metadata.image()) ? environment.eventLoops : request::offLoop;
-        var _ = checks.settled(leaders).thenRunAsync(request.guarded(() -> withJustFenced.handle(request)), responder);
+        CompletableFuture<Void> settled = checks.settled(leaders);
+        if (lacksLeader)
+            settled = CompletableFuture.allOf(settled, elections.awaited(() -> !lacksLeader(namedTopics(request))));
+        var _ = settled.thenRunAsync(request.guarded(() -> withJustFenced.handle(request)), responder);
     }
 
     /// Confluent's bindings send their own names. Most others keep the library's, or have one like rust-rdkafka.
@@ -82,6 +91,15 @@ public final class LibrdkafkaMetadataHandler implements ApiHandler {
             case RequestedTopics.ById(var ids) ->
                 ids.stream().flatMap(id -> image.topic(id).stream()).toList();
         };
+    }
+
+    private static boolean lacksLeader(List<TopicImage> topics) {
+        for (TopicImage topic : topics) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (!partition.hasLeader()) return true;
+            }
+        }
+        return false;
     }
 
     private Set<Integer> otherLeaders(List<TopicImage> topics) {

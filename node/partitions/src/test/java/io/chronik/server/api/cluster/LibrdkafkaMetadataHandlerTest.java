@@ -200,6 +200,47 @@ class LibrdkafkaMetadataHandlerTest {
         assertThat(builtOnEventLoops).isOne();
     }
 
+    @Test
+    void theFirstResponseWaitsForAnElection() {
+        // Given
+        addLeaderlessTopic();
+        RecordedRequest request = ask("single");
+        assertThat(request.waits()).isTrue();
+
+        // When
+        lifecycle().unfence(LEADER, EPOCH).commands().forEach(metadata::apply);
+        time.settle();
+
+        // Then
+        assertThat(request.answer(MetadataResponse.class)
+                        .data()
+                        .topics()
+                        .find("single")
+                        .partitions())
+                .allMatch(partition -> partition.leaderId() == LEADER);
+    }
+
+    @Test
+    void aPartitionThatStaysWithoutALeaderDelaysResponsesOnlyOnce() {
+        addLeaderlessTopic();
+        RecordedRequest request = ask("single");
+
+        time.advance(LeaderChecks.MAX_WAIT_MS);
+
+        assertThat(request.waits()).isFalse();
+        assertThat(ask("single").waits()).isFalse();
+    }
+
+    private void addLeaderlessTopic() {
+        PartitionImage partition = PartitionImage.fresh(List.of(LEADER), List.of(LEADER));
+        metadata.apply(new Command.CreateTopic("single", new Uuid(5, 5), List.of(partition), new TreeMap<>()));
+        failOver();
+    }
+
+    private NodeLifecycle lifecycle() {
+        return new NodeLifecycle(metadata.image(), ControllerSettings.defaults(), new KafkaConfigCatalog());
+    }
+
     private void onEventLoop(Runnable work) {
         builtOnEventLoops++;
         work.run();
@@ -227,10 +268,7 @@ class LibrdkafkaMetadataHandlerTest {
     }
 
     private void failOver() {
-        new NodeLifecycle(metadata.image(), ControllerSettings.defaults(), new KafkaConfigCatalog())
-                .fence(LEADER, EPOCH)
-                .commands()
-                .forEach(metadata::apply);
+        lifecycle().fence(LEADER, EPOCH).commands().forEach(metadata::apply);
         time.settle();
     }
 
