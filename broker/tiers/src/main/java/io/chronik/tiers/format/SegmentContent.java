@@ -95,8 +95,7 @@ public final class SegmentContent implements Content {
         }
 
         /// Reads the block without verifying its batches, which the scan has done for bytes with this checksum.
-        /// Whatever
-        /// is wrong is left to the verified read, which reports damage and follows a replaced file.
+        /// Any error is left to the verified read, which reports damage and follows a replaced file.
         private boolean isUnchanged(SegmentIndex.Block block) {
             if (log.damaged()) return false;
             try (LogSlice slice = log.locate(block.baseOffset(), block.endOffset(), block.sizeBytes(), false)) {

@@ -9,12 +9,14 @@ class CommitSpacingTest {
     private static final long MS = 1_000_000;
     private static final int RECORD_BYTES = 1024;
 
-    /// Ten records arrive in each millisecond, whenever they are acknowledged.
-    private static final LongUnaryOperator FIXED_RATE = sinceLastNs -> sinceLastNs / (MS / 10);
-
     private long nowNs;
     private long waitedNs;
     private final CommitSpacing spacing = new CommitSpacing(() -> waitedNs);
+
+    /// Ten records arrive in each millisecond, whenever they are acknowledged.
+    private static long atFixedRate(long sinceLastNs) {
+        return sinceLastNs / (MS / 10);
+    }
 
     /// Commits for a minute on a disk that takes 1 ms, and returns the mean time between two commits. The number of
     /// logs in a commit, and the wait for a CPU, depend on the time since the last one.
@@ -33,15 +35,16 @@ class CommitSpacingTest {
 
     @Test
     void smallCommitsAreCombinedOnlyWhileTheCpusAreShort() {
-        assertThat(meanMs(FIXED_RATE, RECORD_BYTES, _ -> 0)).isEqualTo(1);
-        assertThat(meanMs(FIXED_RATE, RECORD_BYTES, _ -> MS / 5)).isBetween(3.0, 4.0);
-        assertThat(meanMs(FIXED_RATE, RECORD_BYTES, _ -> 0)).isLessThan(1.2);
+        assertThat(meanMs(CommitSpacingTest::atFixedRate, RECORD_BYTES, _ -> 0)).isEqualTo(1);
+        assertThat(meanMs(CommitSpacingTest::atFixedRate, RECORD_BYTES, _ -> MS / 5))
+                .isBetween(3.0, 4.0);
+        assertThat(meanMs(CommitSpacingTest::atFixedRate, RECORD_BYTES, _ -> 0)).isLessThan(1.2);
         assertThat(spacing.spacingNs()).isZero();
     }
 
     @Test
     void theSpacingGrowsOnceIfTheCpusStayShort() {
-        assertThat(meanMs(FIXED_RATE, RECORD_BYTES, sinceLastNs -> sinceLastNs / 5))
+        assertThat(meanMs(CommitSpacingTest::atFixedRate, RECORD_BYTES, sinceLastNs -> sinceLastNs / 5))
                 .isBetween(5.0, 8.0);
     }
 
@@ -53,7 +56,8 @@ class CommitSpacingTest {
 
     @Test
     void fullBatchesAndSingleLogsNeverWait() {
-        assertThat(meanMs(FIXED_RATE, 16 << 10, _ -> MS / 5)).isEqualTo(1);
+        assertThat(meanMs(CommitSpacingTest::atFixedRate, 16 << 10, _ -> MS / 5))
+                .isEqualTo(1);
         assertThat(meanMs(_ -> 1, RECORD_BYTES, _ -> MS / 5)).isEqualTo(1);
     }
 }
