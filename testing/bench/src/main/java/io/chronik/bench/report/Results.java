@@ -77,9 +77,9 @@ public final class Results {
 
     /// The commit and the machine, as sentences.
     String origin() {
-        return ("Measured at %s, on %s cores (%s) that the brokers share with the clients.\n"
-                        + "A synced write to the local disk takes %s ms.\n")
-                .formatted(
+        return """
+                Measured at %s, on %s cores (%s) that the brokers share with the clients.
+                A synced write to the local disk takes %s ms.\n""".formatted(
                         facts.get("commit"),
                         facts.get("cores"),
                         facts.get("processor"),
