@@ -69,7 +69,7 @@ public final class JournaledSync implements SyncStrategy {
     }
 
     /// A log that was appended to while its last task was being taken asks again, but that task covered it.
-    private static List<SyncTask> withBytes(List<SyncTask> asked) {
+    static List<SyncTask> withBytes(List<SyncTask> asked) {
         List<SyncTask> tasks = new ArrayList<>(asked.size());
         for (SyncTask task : asked) if (task.bytes() > 0) tasks.add(task);
         return tasks;

@@ -11,7 +11,8 @@
 /// - [ParallelSync] fsyncs each file.
 ///
 /// On a slow disk, [OverlappedCommits] runs as many journal writes at once as the [OverlapPolicy] allows, and
-/// [CommitRoute] finds out by trial whether the journal or the segment files are faster.
+/// [CommitRoute] finds out by trial whether the journal or the segment files are faster. In a cluster,
+/// [CommitSpacing] combines small group commits while the CPUs are overloaded.
 @NullMarked
 package io.chronik.log.sync;
 

@@ -108,6 +108,7 @@ class OverlappedJournalTest {
         // Given
         disk.share();
         Commit old = begin("old");
+        append("waiting");
         SyncTask waiting = log.syncTask();
 
         // When

@@ -39,7 +39,7 @@ public final class RandomRoutes implements SyncStrategy {
     public Optional<Write> begin(List<SyncTask> asked) throws IOException {
         if (random.nextInt(bypassesJournal ? 2 : 20) == 0) bypassesJournal = !bypassesJournal;
         if (overlap() == 1) return Optional.empty();
-        List<SyncTask> tasks = withBytes(asked);
+        List<SyncTask> tasks = JournaledSync.withBytes(asked);
         if (tasks.isEmpty()) return Optional.of(() -> {});
         if (bypassesJournal) return Optional.empty();
         Optional<Write> write = journal.begin(tasks);
@@ -49,15 +49,11 @@ public final class RandomRoutes implements SyncStrategy {
 
     @Override
     public void sync(List<SyncTask> asked) throws IOException {
-        List<SyncTask> tasks = withBytes(asked);
+        List<SyncTask> tasks = JournaledSync.withBytes(asked);
         if (tasks.isEmpty()) return;
         onRouted(false, bypassesJournal);
         List<SyncTask> others = !bypassesJournal && journal.isReady() ? journal.sync(tasks) : tasks;
         if (!others.isEmpty()) files.sync(others);
-    }
-
-    private static List<SyncTask> withBytes(List<SyncTask> asked) {
-        return asked.stream().filter(task -> task.bytes() > 0).toList();
     }
 
     private void onRouted(boolean isOverlapped, boolean bypasses) {
