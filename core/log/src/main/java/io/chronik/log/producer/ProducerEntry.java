@@ -52,9 +52,10 @@ public record ProducerEntry(
         return transactions.open;
     }
 
-    /// This entry after a marker that compaction has emptied, so that only its producer epoch is known.
-    ProducerEntry in(short newEpoch, long nowMs) {
-        return new ProducerEntry(producerId, newEpoch, nowMs, newEpoch == epoch ? batches : List.of(), transactions);
+    /// This entry after a marker that compaction has emptied, so that only its producer epoch and offset are known.
+    ProducerEntry in(short newEpoch, long offset, long nowMs) {
+        Transactions ended = new Transactions(transactions.coordinatorEpoch, offset, transactions.open);
+        return new ProducerEntry(producerId, newEpoch, nowMs, newEpoch == epoch ? batches : List.of(), ended);
     }
 
     /// This entry without its open transaction.

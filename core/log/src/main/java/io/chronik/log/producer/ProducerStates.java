@@ -97,11 +97,14 @@ public final class ProducerStates {
         return rejection;
     }
 
+    /// A batch of a transaction that has ended has no duplicates. After an abort, librdkafka uses the sequence numbers
+    /// of its unacknowledged batches again, for other records.
     private static Optional<AppendResult> duplicate(
             ProducerEntry entry, ByteBuffer buffer, int at, boolean logAppendTime) {
         int firstSequence = BatchHeader.baseSequence(buffer, at);
         int lastSequence = BatchHeader.lastSequence(buffer, at);
         for (Batch batch : entry.batches()) {
+            if (batch.lastOffset() < entry.transactions().endedAt()) continue;
             if (batch.firstSequence() == firstSequence && batch.lastSequence() == lastSequence) {
                 return Optional.of(new Duplicate(
                         batch.baseOffset(),
@@ -252,7 +255,7 @@ public final class ProducerStates {
         if (BatchHeader.isControl(buffer, at)) {
             EndMarker.Written marker = EndMarker.read(buffer, at);
             if (marker != null) onEnded(known, marker, nowMs);
-            else if (EndMarker.isEmptied(buffer, at)) keep(known.in(epoch, nowMs));
+            else if (EndMarker.isEmptied(buffer, at)) keep(known.in(epoch, BatchHeader.baseOffset(buffer, at), nowMs));
             if (mirrored) forgetMirroredBefore(producerId);
             return;
         }

@@ -97,6 +97,30 @@ class TransactionChecksTest {
         assertThat(write(EPOCH, 1)).isInstanceOf(Appended.class);
     }
 
+    @Test
+    void aBatchWithTheSequenceOfAnAbortedOneIsNotAcknowledgedAsItsDuplicate() {
+        // Given
+        admit(EPOCH);
+        write(EPOCH, 0);
+        assertThat(write(EPOCH, 0)).isInstanceOf(Duplicate.class);
+        end(EPOCH, 1, 1);
+
+        // Then
+        refused(write(EPOCH, 0), Errors.INVALID_TXN_STATE);
+        admit(EPOCH);
+        refused(write(EPOCH, 0), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+
+        // When
+        log.close();
+        log = logs.open(LogSettings.defaults());
+        admit(EPOCH);
+
+        // Then
+        refused(write(EPOCH, 0), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(write(EPOCH, 1)).isInstanceOf(Appended.class);
+        assertThat(write(EPOCH, 1)).isInstanceOf(Duplicate.class);
+    }
+
     /// The coordinator may have answered before it ended the transaction: then nobody would end what comes now.
     @Test
     void aResponseFromBeforeTheEndOfATransactionLetsNobodyIn() {
@@ -132,18 +156,6 @@ class TransactionChecksTest {
         log.beginEpoch(2);
 
         refused(write(EPOCH, 0), Errors.INVALID_TXN_STATE);
-    }
-
-    @Test
-    void aDuplicateIsOneAlsoWhenItsTransactionIsOver() {
-        // Given
-        admit(EPOCH);
-        AppendResult first = write(EPOCH, 0);
-        end(EPOCH, 1, 1);
-
-        // Then
-        assertThat(first).isEqualTo(new Appended(0, 0, -1));
-        assertThat(write(EPOCH, 0)).isEqualTo(new Duplicate(0, 0, -1));
     }
 
     @Test
