@@ -10,9 +10,9 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
@@ -118,7 +118,7 @@ public final class FileLogStore implements LogStore {
                 foundDurable,
                 journal,
                 tails,
-                new ReadPacer(disk::readBytes, System::nanoTime),
+                new DiskPacer(disk::readBytes, System::nanoTime),
                 failure,
                 listener::onSyncFailed);
         this.closed = new ClosedPartitions(services, highWatermarks);
@@ -134,7 +134,7 @@ public final class FileLogStore implements LogStore {
                                                 .name("log-sync-", 0)
                                                 .daemon()
                                                 .factory())),
-                        services.reads(),
+                        services.pacer(),
                         System::nanoTime),
                 listener);
         removeDeleted(partitions);

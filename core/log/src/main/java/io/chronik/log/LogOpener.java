@@ -41,7 +41,7 @@ final class LogOpener {
         SegmentIndexes indexes = new SegmentIndexes(
                 services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
         LogFiles files =
-                new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage, services.reads());
+                new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage, services.pacer());
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);
         LogRecovery.Recovered recovered = recovery.run(

@@ -4,9 +4,9 @@ import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.FsyncFailure;
-import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
@@ -37,7 +37,7 @@ record LogServices(
         boolean foundDurable,
         CommitJournal journal,
         Tails tails,
-        ReadPacer reads,
+        DiskPacer pacer,
         AtomicReference<Throwable> failure,
         Consumer<Throwable> onSyncFailed) {
     /// Reports an fsync that failed outside a group commit. Nobody else would report it: the caller only sees a

@@ -6,9 +6,9 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.Tails;
@@ -50,7 +50,7 @@ public final class SingleLog {
                     new CommitJournal(
                             disk, directory, options.withJournalHalfBytes(0), background, () -> 0, failure, _ -> {}),
                     Tails.none(disk, directory, background),
-                    ReadPacer.none(),
+                    DiskPacer.none(),
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);

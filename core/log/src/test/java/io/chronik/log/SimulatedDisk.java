@@ -57,6 +57,7 @@ public final class SimulatedDisk implements Disk {
 
     public enum Operation {
         READ,
+        PREFETCH,
         WRITE,
         WRITE_DIRECTLY,
         SYNC,
@@ -431,6 +432,11 @@ public final class SimulatedDisk implements Disk {
 
     /// The positions from which [#isUncached] is true.
     public final List<Long> uncachedPositions = new ArrayList<>();
+
+    @Override
+    public void prefetch(Path path, long from, long to) throws IOException {
+        before(Operation.PREFETCH, path);
+    }
 
     @Override
     public boolean isUncached(Path path, long from, long to) {

@@ -7,9 +7,9 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
@@ -100,7 +100,7 @@ public final class SimulatedLogs {
                 true,
                 journal,
                 tails(options.tails()),
-                ReadPacer.none(),
+                DiskPacer.none(),
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);

@@ -7,9 +7,9 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.disk.ReadPacer;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
@@ -44,6 +44,7 @@ public final class TestLogs {
     private long sessions;
     private TailLimits tailLimits = TailLimits.NONE;
     private final Queue<Runnable> tailWork = new ConcurrentLinkedQueue<>();
+    private DiskPacer pacer = DiskPacer.none();
     private LogServices services;
 
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
@@ -71,7 +72,7 @@ public final class TestLogs {
                 new CommitJournal(
                         disk, dataDir, options, journalBackground, () -> ++sessions, failure, syncFailures::add),
                 new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, syncFailures::add),
-                ReadPacer.none(),
+                pacer,
                 failure,
                 syncFailures::add);
     }
@@ -127,6 +128,11 @@ public final class TestLogs {
     public TestLogs with(LogStoreOptions options) {
         services = services(options);
         return this;
+    }
+
+    public TestLogs with(DiskPacer newPacer) {
+        pacer = newPacer;
+        return with(services.options());
     }
 
     public TestLogs with(BackgroundExecutor background) {

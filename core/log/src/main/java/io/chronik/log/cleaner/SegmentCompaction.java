@@ -30,6 +30,8 @@ public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
     private static final int MAX_KEYS = 1 << 20;
 
+    private static final int LOAD_BYTES = 1 << 20;
+
     private final LogFiles files;
     private final LogView log;
     private final List<Segment> sources;
@@ -141,8 +143,9 @@ public final class SegmentCompaction implements Compaction {
 
     private boolean walk(Segment source, BatchVisitor visitor) throws IOException {
         try (BatchCursor cursor = files.cursor(source, log.epochs())) {
+            long loaded = load(source, 0);
             while (cursor.next()) {
-                files.reads().awaitTurn();
+                while (loaded - LOAD_BYTES < cursor.nextPosition()) loaded = load(source, loaded);
                 DamagedRange hole = cursor.hole();
                 if (hole != null && (hole.toOffset() > log.startOffset() || hole.toOffset() == source.nextOffset()))
                     throw files.damage().failure(hole);
@@ -150,6 +153,12 @@ public final class SegmentCompaction implements Compaction {
             }
             return true;
         }
+    }
+
+    /// Returns the position at which the next load begins.
+    private long load(Segment source, long from) {
+        files.pacer().load(files.disk(), source.file().path(), from, from + LOAD_BYTES, source.sizeBytes());
+        return from + LOAD_BYTES;
     }
 
     /// Merges adjacent small segments into one output.
@@ -177,6 +186,7 @@ public final class SegmentCompaction implements Compaction {
                 filter.enter(source);
                 walk(source, batch -> {
                     output.add(filter.apply(batch));
+                    output.yieldToCommits();
                     return true;
                 });
             }

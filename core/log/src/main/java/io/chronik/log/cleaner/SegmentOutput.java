@@ -17,6 +17,8 @@ public final class SegmentOutput implements AutoCloseable {
     /// Fsyncs on the way keep the last one from holding up the disk.
     private static final int SYNC_BYTES = 32 << 20;
 
+    private static final int PACED_SYNC_BYTES = 512 << 10;
+
     private final LogFiles files;
     private final int indexIntervalBytes;
     private final Disk.DiskFile file;
@@ -70,7 +72,17 @@ public final class SegmentOutput implements AutoCloseable {
         file.write(pending, written);
         written += count;
         pending.clear();
-        if (written - synced < SYNC_BYTES) return;
+        if (written - synced >= SYNC_BYTES) sync();
+    }
+
+    /// For work that can wait. On a slow disk, it syncs what was added in small pieces, at the pace of bulk I/O.
+    void yieldToCommits() throws IOException {
+        if (written - synced < PACED_SYNC_BYTES || !files.pacer().isPacing()) return;
+        files.pacer().awaitTurn(written - synced);
+        sync();
+    }
+
+    private void sync() throws IOException {
         file.sync();
         synced = written;
     }

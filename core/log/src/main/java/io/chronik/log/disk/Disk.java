@@ -100,7 +100,7 @@ public interface Disk {
         return false;
     }
 
-    /// How many bytes this process has read from storage, not counting the page cache. 0 where that is unknown.
+    /// How many bytes the calling thread has read from storage, not counting the page cache. 0 where that is unknown.
     default long readBytes() {
         return 0;
     }

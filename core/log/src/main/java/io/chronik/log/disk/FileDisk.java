@@ -178,7 +178,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public long readBytes() {
-        return ProcessIo.count("read_bytes").orElse(0);
+        return ProcessIo.countOfThisThread("read_bytes").orElse(0);
     }
 
     private record OpenFile(Path path, FileChannel file) implements DiskFile {

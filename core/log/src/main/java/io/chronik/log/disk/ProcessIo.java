@@ -6,16 +6,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The bytes that this process has read from and written to storage, as Linux counts them.
+/// The bytes that this process or a thread has read from and written to storage, as Linux counts them.
 public final class ProcessIo {
     private static final Path COUNTS = Path.of("/proc/self/io");
+    private static final Path THREAD_COUNTS = Path.of("/proc/thread-self/io");
 
     private ProcessIo() {}
 
     /// Empty on other operating systems, and in containers that hide the file.
     public static OptionalLong count(String name) {
+        return count(COUNTS, name);
+    }
+
+    static OptionalLong countOfThisThread(String name) {
+        return count(THREAD_COUNTS, name);
+    }
+
+    private static OptionalLong count(Path counts, String name) {
         try {
-            return find(Files.readAllLines(COUNTS), name);
+            return find(Files.readAllLines(counts), name);
         } catch (IOException unavailable) {
             return OptionalLong.empty();
         }

@@ -64,6 +64,10 @@ record DiskCheck(LogState state) {
             int written = tail == null ? wanted : Math.clamp(tail.writtenBytes() - position, 0, wanted);
             long piece = Math.ceilDiv(position, PIECE_BYTES) * PIECE_BYTES;
             if (piece < position + written) state.files().disk().dropCached(file.path(), piece, piece + PIECE_BYTES);
+            // Nothing is loaded beyond this read, because the next one may drop it.
+            state.files()
+                    .pacer()
+                    .load(state.files().disk(), file.path(), position, position + written, position + written);
             int count = file.read(target.slice(target.position(), written), position);
             target.position(target.position() + count);
             if (count < written || count == wanted) return count;

@@ -47,9 +47,6 @@ public record LogState(
         long writtenBytes,
         TimeOrder timeOrder)
         implements LogView {
-    /// A verified read fills its buffer beyond the last batch.
-    private static final int READ_BEYOND_BYTES = 512 << 10;
-
     /// `endPosition` is the size of the last segment at publication. `sealedBytes` is the total size of the others.
     public record Tail(int endPosition, long maxTimestamp, long maxTimestampOffset, long sealedBytes) {}
 
@@ -221,12 +218,14 @@ public record LogState(
 
     @Override
     public void awaitReadTurn(long offset, long bytes) {
-        if (!files.reads().isPacing() || isInMemory(offset)) return;
-        try (LogSlice slice = locate(offset, Long.MAX_VALUE, Math.clamp(bytes, 0, Integer.MAX_VALUE), true)) {
-            int index = indexOf(offset);
-            long end = Math.min(slice.filePosition() + slice.sizeBytes() + READ_BEYOND_BYTES, endPosition(index));
-            files.reads().load(files.disk(), segments.get(index).file().path(), slice.filePosition(), end);
-        } catch (IOException | OffsetOutOfRange | LogDamaged | LogFailure _) {
+        if (!files.pacer().isPacing() || isInMemory(offset)) return;
+        int index = indexOf(offset);
+        Segment segment = segments.get(index);
+        try {
+            // Finding the exact position would read the file out of turn.
+            long from = files.indexes().of(segment).offsets().floorPosition(Math.max(offset, segment.baseOffset()));
+            files.pacer().load(files.disk(), segment.file().path(), from, from + bytes, endPosition(index));
+        } catch (IOException | LogDamaged | LogFailure _) {
             // The read reports it.
         }
     }

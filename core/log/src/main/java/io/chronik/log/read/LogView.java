@@ -113,7 +113,7 @@ public interface LogView {
     boolean isCached(long offset, long bytes);
 
     /// Call it before a bulk read of `bytes` at `offset`. It may block, to leave a slow disk to group commits; see
-    /// [io.chronik.log.disk.ReadPacer].
+    /// [io.chronik.log.disk.DiskPacer].
     void awaitReadTurn(long offset, long bytes);
 
     /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators

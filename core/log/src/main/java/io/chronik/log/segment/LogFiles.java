@@ -1,7 +1,7 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.ReadPacer;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
@@ -16,7 +16,7 @@ public record LogFiles(
         OpenFiles openFiles,
         SegmentIndexes indexes,
         DamagedRanges damage,
-        ReadPacer reads) {
+        DiskPacer pacer) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.
     public SegmentFile segmentFile(long baseOffset) {
         return new SegmentFile(openFiles, directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));

@@ -1,6 +1,6 @@
 package io.chronik.log.sync;
 
-import io.chronik.log.disk.ReadPacer;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,12 +22,12 @@ public final class JournaledSync implements SyncStrategy {
     private final JournalPolicy policy = new JournalPolicy();
     private final OverlapPolicy overlap = new OverlapPolicy();
     private final CommitRoute route = new CommitRoute();
-    private final ReadPacer reads;
+    private final DiskPacer pacer;
     private final LongSupplier clockNs;
     private int wanted;
 
-    public JournaledSync(CommitJournal journal, SyncStrategy files, ReadPacer reads, LongSupplier clockNs) {
-        this.reads = reads;
+    public JournaledSync(CommitJournal journal, SyncStrategy files, DiskPacer pacer, LongSupplier clockNs) {
+        this.pacer = pacer;
         this.clockNs = clockNs;
         this.journal = journal;
         this.files = files;
@@ -78,7 +78,7 @@ public final class JournaledSync implements SyncStrategy {
     private void onWritten(int logs, long bytes, boolean isJournaled, long beginNs) {
         long nowNs = clockNs.getAsLong();
         if (isJournaled && bytes <= TIMED_BYTES) overlap.onWritten(nowNs - beginNs);
-        if (isJournaled) reads.onJournaled(bytes, nowNs - beginNs, nowNs);
+        pacer.onCommit(bytes, isJournaled, nowNs - beginNs, nowNs);
         route.onCommit(logs, bytes, isJournaled, nowNs - beginNs, nowNs);
     }
 

@@ -10,7 +10,7 @@ import io.chronik.log.TestLogs;
 import io.chronik.log.TestSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
-import io.chronik.log.disk.ReadPacer;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.sync.SyncCoverage.Case;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ class SlowDiskTest {
     private long nowNs;
     private int bypassedCount;
     private final SimulatedSyncer syncer = new SimulatedSyncer(
-            disk, new JournaledSync(logs.journal(), new Files(), ReadPacer.none(), () -> nowNs), random, coverage);
+            disk, new JournaledSync(logs.journal(), new Files(), DiskPacer.none(), () -> nowNs), random, coverage);
 
     private final class Files implements SyncStrategy {
         @Override
