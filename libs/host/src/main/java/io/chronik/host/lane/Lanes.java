@@ -30,8 +30,10 @@ public final class Lanes implements AutoCloseable {
     /// Its thread exists only while there is work.
     private final ThreadPoolExecutor background;
 
-    /// Its threads exist only while there is work. Its queue is bounded by the requests in flight.
+    /// The threads of both exist only while there is work. Their queues are bounded by the requests in flight.
     private final ThreadPoolExecutor diskReaders;
+
+    private final ThreadPoolExecutor pacedReaders;
 
     private final ScheduledThreadPoolExecutor timer;
     private final BiConsumer<String, Throwable> onFailure;
@@ -44,17 +46,10 @@ public final class Lanes implements AutoCloseable {
         workers = Executors.newFixedThreadPool(counts.workers(), named("chronik-worker-"));
         background = new ThreadPoolExecutor(
                 1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
-        diskReaders = new ThreadPoolExecutor(
-                counts.diskReaders(),
-                counts.diskReaders(),
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                named("chronik-reader-"),
-                new ThreadPoolExecutor.DiscardPolicy());
+        diskReaders = readers(counts.diskReaders(), "chronik-reader-");
+        pacedReaders = readers(counts.diskReaders(), "chronik-paced-reader-");
         timer = new ScheduledThreadPoolExecutor(1, named("chronik-timer-"));
         background.allowCoreThreadTimeOut(true);
-        diskReaders.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -65,6 +60,7 @@ public final class Lanes implements AutoCloseable {
         workers = shared.workers;
         background = shared.background;
         diskReaders = shared.diskReaders;
+        pacedReaders = shared.pacedReaders;
         timer = shared.timer;
     }
 
@@ -89,10 +85,15 @@ public final class Lanes implements AutoCloseable {
         return guarded(workers);
     }
 
-    /// For consumers' and followers' reads from the disk, which must delay neither the event loops nor the workers.
+    /// For reads from the disk, which must delay neither the event loops nor the workers.
     /// Never interrupted. Tasks that arrive after [#close] are dropped.
     public Executor diskReaders() {
         return guarded(diskReaders);
+    }
+
+    /// The same for reads that may wait for their turn on a slow disk, so that urgent ones do not queue behind them.
+    public Executor pacedReaders() {
+        return guarded(pacedReaders);
     }
 
     private Executor guarded(Executor threads) {
@@ -117,19 +118,28 @@ public final class Lanes implements AutoCloseable {
         return () -> scheduled.cancel(false);
     }
 
-    /// Runs `task` repeatedly on the background thread, with `pauseMs` before each run. Tasks run one at a time, so
-    /// they may be heavy.
+    /// Runs `task` repeatedly on the background thread, with `pauseMs` before each run. Tasks run one at a time.
     public void every(long pauseMs, Runnable task) {
+        repeat(background, pauseMs, task);
+    }
+
+    /// The same for a task that can take minutes. Each run has a new thread.
+    public void everyOnOwnThread(String name, long pauseMs, Runnable task) {
+        ThreadFactory threads = named("chronik-" + name + "-");
+        repeat(run -> threads.newThread(run).start(), pauseMs, task);
+    }
+
+    private void repeat(Executor thread, long pauseMs, Runnable task) {
         schedule(
                 pauseMs,
-                () -> background.execute(() -> {
+                () -> thread.execute(() -> {
                     if (guard.isDisabled()) return;
                     try {
                         guard.run(task);
                     } catch (RuntimeException failure) {
                         LOG.atError().setCause(failure).log("background task failed; will retry");
                     }
-                    every(pauseMs, task);
+                    repeat(thread, pauseMs, task);
                 }));
     }
 
@@ -143,8 +153,22 @@ public final class Lanes implements AutoCloseable {
         timer.shutdown(); // Not shutdownNow: a timer thread may be draining a lane that does file I/O.
         background.shutdown();
         diskReaders.shutdown();
+        pacedReaders.shutdown();
         workers.shutdown();
         Interruptible.await(() -> workers.awaitTermination(10, TimeUnit.SECONDS));
+    }
+
+    private static ThreadPoolExecutor readers(int threads, String prefix) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                named(prefix),
+                new ThreadPoolExecutor.DiscardPolicy());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     private static ThreadFactory named(String prefix) {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The periodic tasks over all replicas of this node. A background thread calls them.
+/// The periodic tasks over all replicas of this node. A background thread calls them, and another one compacts.
 public final class PartitionMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionMaintenance.class);
 
@@ -48,6 +48,10 @@ public final class PartitionMaintenance {
 
     /// The same for compaction.
     private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
+
+    /// The replicas that are being compacted, and whether a retention check waits for that. Deleting a segment would
+    /// discard the compaction, so that one which outlasts the check interval could never finish.
+    private final Map<Partition, Boolean> compacting = new ConcurrentHashMap<>();
 
     /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers, Holds holds) {
@@ -100,6 +104,7 @@ public final class PartitionMaintenance {
     /// Holds are asked only about records that would leave the partition. A follower leaves that to its leader,
     /// whose start offset it does not pass.
     private void expire(Partition partition) {
+        if (compacting.replace(partition, true) != null) return;
         PartitionView view = partition.view();
         boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
         if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
@@ -190,14 +195,22 @@ public final class PartitionMaintenance {
     }
 
     private void compact(Partition partition, Compaction compaction) {
-        compaction.run();
-        Runnable afterwards = holds.beforeRemoval(
-                        partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
-                .join();
-        onLane(partition, "compaction failed", () -> {
-            partition.completeCompaction(compaction);
-            afterwards.run();
-        });
+        compacting.put(partition, false);
+        try {
+            compaction.run();
+            Runnable afterwards = holds.beforeRemoval(
+                            partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
+                    .join();
+            onLane(partition, "compaction failed", () -> {
+                partition.completeCompaction(compaction);
+                afterwards.run();
+            });
+        } finally {
+            onLane(partition, RETENTION_FAILED, () -> {
+                if (compacting.remove(partition, true)) expire(partition);
+                else compacting.remove(partition);
+            });
+        }
     }
 
     /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a

@@ -19,52 +19,45 @@ final class ColdFetches {
     private static final Logger LOG = LoggerFactory.getLogger(ColdFetches.class);
 
     private final Executor diskReaders;
+    private final boolean isPaced;
     private final Inbox<PartitionFetch> session;
 
-    /// Both are bounded by the session's fetches. Producers wait for the first, so it has priority.
-    private final Queue<PartitionFetch> inSync = new ConcurrentLinkedQueue<>();
-
-    private final Queue<PartitionFetch> catchingUp = new ConcurrentLinkedQueue<>();
+    /// Bounded by the session's fetches.
+    private final Queue<PartitionFetch> waiting = new ConcurrentLinkedQueue<>();
 
     private volatile boolean loading;
 
-    ColdFetches(Executor diskReaders, Inbox<PartitionFetch> session) {
+    ColdFetches(Executor diskReaders, boolean isPaced, Inbox<PartitionFetch> session) {
         this.diskReaders = diskReaders;
+        this.isPaced = isPaced;
         this.session = session;
     }
 
-    void add(PartitionFetch fetch, boolean catchesUp) {
-        (catchesUp ? catchingUp : inSync).add(fetch);
+    void add(PartitionFetch fetch) {
+        waiting.add(fetch);
     }
 
     /// Starts to load about `maxBytes`, unless a load is running. The session's inbox is drained when it has ended.
     void loadNext(int maxBytes) {
-        if (loading || (inSync.isEmpty() && catchingUp.isEmpty())) return;
+        if (loading || waiting.isEmpty()) return;
         loading = true;
         diskReaders.execute(() -> Wakeups.batch(() -> load(maxBytes)));
     }
 
     private void load(int maxBytes) {
         try {
-            long bytes = loadFrom(inSync, maxBytes, maxBytes, false);
-            loadFrom(catchingUp, maxBytes - bytes, maxBytes, true);
+            long bytes = 0;
+            for (PartitionFetch fetch; (bytes == 0 || bytes < maxBytes) && (fetch = waiting.poll()) != null; ) {
+                if (fetch.isCurrent()) bytes += load(fetch, maxBytes);
+            }
         } finally {
             loading = false;
             session.drainSoon();
         }
     }
 
-    /// Loads about `shareBytes`, but at least one fetch, so that neither queue starves. Returns the bytes loaded.
-    private long loadFrom(Queue<PartitionFetch> waiting, long shareBytes, int maxBytes, boolean isPaced) {
-        long bytes = 0;
-        for (PartitionFetch fetch; (bytes == 0 || bytes < shareBytes) && (fetch = waiting.poll()) != null; ) {
-            if (fetch.isCurrent()) bytes += load(fetch, maxBytes, isPaced);
-        }
-        return bytes;
-    }
-
     /// Returns the bytes loaded. The session reads the log again, and responds with the error if that fails too.
-    private int load(PartitionFetch fetch, int maxBytes, boolean isPaced) {
+    private int load(PartitionFetch fetch, int maxBytes) {
         LogView log = fetch.watched.partition().view().log();
         int wanted = Math.min(maxBytes, fetch.maxBytes());
         try {

@@ -20,18 +20,20 @@ public final class ReplicaFetchHandler implements ApiHandler {
     private final ReplicaSessions sessions;
 
     /// `maxLagMs` is `replica.lag.time.max.ms`. An idle follower's position is refreshed often enough to keep it in
-    /// the ISR. `throttle` limits what this node sends. `diskReaders` read what is no longer in memory.
+    /// the ISR. `throttle` limits what this node sends. `diskReaders` read what is no longer in memory,
+    /// and `pacedReaders` do that for replicas outside the ISR.
     public ReplicaFetchHandler(
             ReplicaLookup lookup,
             Supplier<ClusterImage> image,
             Function<String, Lane> lanes,
             Executor diskReaders,
+            Executor pacedReaders,
             RandomGenerator random,
             long maxLagMs,
             ReplicationThrottle throttle) {
         this.image = image;
         this.sessions = new ReplicaSessions(
-                lanes, random, new ReplicaSession.Shared(lookup, maxLagMs / 8, throttle, diskReaders));
+                lanes, random, new ReplicaSession.Shared(lookup, maxLagMs / 8, throttle, diskReaders, pacedReaders));
     }
 
     @Override

@@ -54,7 +54,11 @@ final class ReplicaSession {
     private final ReplicationThrottle throttle;
     private final ReadyFetches ready;
     private final Inbox<PartitionFetch> changed;
-    private final ColdFetches cold;
+
+    /// Producers wait for the first, so it does not queue behind the second.
+    private final ColdFetches coldInSync;
+
+    private final ColdFetches coldCatchingUp;
     private final CoalescedTask deadline;
     private final CoalescedTask news;
     private final CoalescedTask release;
@@ -69,7 +73,12 @@ final class ReplicaSession {
 
     /// What all sessions of a node share. `refreshMs` is how often an idle follower's position is reported to its
     /// partitions again, so that it stays caught up.
-    record Shared(ReplicaLookup lookup, long refreshMs, ReplicationThrottle throttle, Executor diskReaders) {}
+    record Shared(
+            ReplicaLookup lookup,
+            long refreshMs,
+            ReplicationThrottle throttle,
+            Executor diskReaders,
+            Executor pacedReaders) {}
 
     ReplicaSession(int id, int replica, long nodeEpoch, Lane lane, Shared shared) {
         this.id = id;
@@ -81,7 +90,8 @@ final class ReplicaSession {
         this.throttle = shared.throttle;
         this.ready = new ReadyFetches(throttle);
         this.changed = new Inbox<>(lane, this::onChanged, this::respondIfDue);
-        this.cold = new ColdFetches(shared.diskReaders, changed);
+        this.coldInSync = new ColdFetches(shared.diskReaders, false, changed);
+        this.coldCatchingUp = new ColdFetches(shared.pacedReaders, true, changed);
         this.deadline = new CoalescedTask(lane, this::onDeadline);
         this.news = new CoalescedTask(lane, this::respondIfDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);
@@ -190,7 +200,7 @@ final class ReplicaSession {
             ready.decide(fetch.watched.key(), fetch.rejection);
             fetch.watched.current = null;
         } else if (fetch.isCold(view)) {
-            cold.add(fetch, catchesUp(view));
+            (catchesUp(view) ? coldCatchingUp : coldInSync).add(fetch);
         } else if (fetch.isDue(view)) {
             ready.addDue(fetch, catchesUp(view), lane.nowMs());
         } else if (fetch.hasNews(view)) {
@@ -222,7 +232,10 @@ final class ReplicaSession {
             news.runAfter(ready.newsDueMs() - nowMs);
         }
         // At most one load runs ahead of the requests, so that its pages are still cached when they are sent.
-        if (now != null) cold.loadNext(now.maxBytes);
+        if (now != null) {
+            coldInSync.loadNext(now.maxBytes);
+            coldCatchingUp.loadNext(now.maxBytes);
+        }
         if (ready.hasHeld()) release.runAfter(throttle.pauseMs(nowMs));
     }
 

@@ -4,13 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.base.MemoryPool;
-import io.chronik.host.lane.Lanes;
-import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
-import io.chronik.log.config.LogStoreOptions;
-import io.chronik.log.disk.FileDisk;
-import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -59,60 +53,11 @@ class LostReplicasTest {
     private int epoch;
 
     @SuppressWarnings("NullAway.Init")
-    private Life life;
-
-    private final class Life implements DiskSyncer.Listener, AutoCloseable {
-        final Lanes lanes = new Lanes((lane, failure) -> failures.add(failure));
-        final FileLogStore store;
-        final PartitionRegistry registry;
-
-        Life() {
-            store = FileLogStore.open(new FileDisk(), dataDir(), LogStoreOptions.defaults(), this);
-            registry = new PartitionRegistry(
-                    SELF,
-                    store,
-                    lanes::lane,
-                    lanes.workers(),
-                    System::currentTimeMillis,
-                    new TopicSettingsSource() {
-                        @Override
-                        public LogSettings logSettings(ClusterImage image, String topic) {
-                            return LogSettings.defaults();
-                        }
-
-                        @Override
-                        public int minInSyncReplicas(ClusterImage image, String topic) {
-                            return 1;
-                        }
-                    },
-                    new NoPeers(),
-                    10_000,
-                    MemoryPool::unlimited);
-        }
-
-        @Override
-        public void onSyncFailed(Throwable cause) {
-            failures.add(cause);
-        }
-
-        @Override
-        public void onGroupCommit(int clients, long bytes, long durationNs) {}
-
-        @Override
-        public void close() {
-            registry.close();
-            store.close();
-            lanes.close();
-        }
-    }
-
-    private Path dataDir() {
-        return dataDir;
-    }
+    private RealReplicas life;
 
     @BeforeEach
     void start() {
-        life = new Life();
+        life = new RealReplicas(SELF, dataDir, LogSettings.defaults(), failures);
     }
 
     @AfterEach

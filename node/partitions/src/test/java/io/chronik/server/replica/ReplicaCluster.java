@@ -95,6 +95,7 @@ final class ReplicaCluster implements AutoCloseable {
                             () -> ClusterImage.EMPTY,
                             lanes::lane,
                             lanes.diskReaders(),
+                            lanes.pacedReaders(),
                             new Random(id),
                             maxLagMs,
                             new ReplicationThrottle(_ -> {})));

@@ -44,6 +44,7 @@ class ReplicaSessionTest {
     private OneNode node;
     private VirtualTime.PausableLane sessionLane;
     private VirtualTime.PausableLane diskReader;
+    private VirtualTime.PausableLane pacedReader;
     private ReplicaFetchHandler handler;
     private ClusterImage image = ClusterImage.EMPTY;
     private final ReplicationThrottle throttle = new ReplicationThrottle(_ -> {});
@@ -56,12 +57,14 @@ class ReplicaSessionTest {
     void open() {
         node = new OneNode(directory);
         sessionLane = node.time.pausableLane();
+        pacedReader = node.time.pausableLane();
         diskReader = node.time.pausableLane();
         handler = new ReplicaFetchHandler(
                 node::find,
                 () -> image,
                 _ -> sessionLane,
                 diskReader::execute,
+                pacedReader::execute,
                 new Random(1),
                 OneNode.MAX_LAG_MS,
                 throttle);
@@ -552,6 +555,23 @@ class ReplicaSessionTest {
         // Then
         assertThat(first.only().partitionIndex()).isEqualTo(3);
         assertThat(second.only().partitionIndex()).isZero();
+    }
+
+    @Test
+    void aPartitionInTheIsrDoesNotWaitForAPacedRead() {
+        // Given
+        leaderWithColdRecord(0);
+        leaderWithColdRecord(1);
+        OneNode.assign(node.partitions.get(0), OneNode.SELF, 2, List.of(OneNode.SELF));
+        openSession();
+        pacedReader.hold();
+        assertThat(fetch(at(0, 2, 0, -1, 0)).waits()).isTrue();
+
+        // When
+        Asked inSync = fetch(at(1, 0));
+
+        // Then
+        assertThat(inSync.only().partitionIndex()).isEqualTo(1);
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class Scrubs {
                 .addInterBrokerExtension(
                         Tags.PEER_COMPARISON,
                         request -> node.lanes()
-                                .diskReaders()
+                                .pacedReaders()
                                 .execute(request.guarded(
                                         () -> ReplicaComparison.CALL.respond(request, comparison(cluster)::respond))));
         node.health().add(() -> local.get().findings());

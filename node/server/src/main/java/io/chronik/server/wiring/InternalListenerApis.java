@@ -76,6 +76,7 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                 quorum.controller()::image,
                 node.resources().lanes()::lane,
                 node.resources().lanes().diskReaders(),
+                node.resources().lanes().pacedReaders(),
                 new SecureRandom(),
                 node.resources().config().cluster().replication().lagTimeMaxMs(),
                 node.replicas().throttles().leader());

@@ -91,7 +91,7 @@ record NodeReplicas(
         lanes.every(HIGH_WATERMARKS_MS, maintenance::writeHighWatermarks);
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
         lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
-        lanes.every(COMPACTION_CHECK_MS, maintenance::compact);
+        lanes.everyOnOwnThread("compaction", COMPACTION_CHECK_MS, maintenance::compact);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
         lanes.every(

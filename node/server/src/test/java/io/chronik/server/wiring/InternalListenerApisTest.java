@@ -34,6 +34,7 @@ class InternalListenerApisTest {
                     () -> ClusterImage.EMPTY,
                     _ -> time.lane(),
                     Runnable::run,
+                    Runnable::run,
                     new Random(1),
                     10_000,
                     new ReplicationThrottle(_ -> {})));

@@ -1,0 +1,30 @@
+package io.chronik.host.lane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class LanesTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Test
+    void periodicTasksGoOnDuringALongOne() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> checked = new CompletableFuture<>();
+        try (Lanes lanes = new Lanes((_, failure) -> checked.completeExceptionally(failure))) {
+            lanes.everyOnOwnThread("long", 1, () -> {
+                begun.complete(null);
+                checked.join();
+            });
+            assertThat(begun).succeedsWithin(PATIENCE);
+
+            lanes.every(1, () -> checked.complete(null));
+
+            assertThat(checked).succeedsWithin(PATIENCE);
+        } finally {
+            checked.complete(null);
+        }
+    }
+}
