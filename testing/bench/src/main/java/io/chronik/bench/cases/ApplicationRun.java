@@ -6,6 +6,7 @@ import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
 import io.chronik.bench.load.app.Application;
 import io.chronik.bench.load.app.Backlog;
+import io.chronik.bench.load.app.CompactedBacklog;
 import io.chronik.bench.load.app.WarmUpLimits;
 import io.chronik.bench.load.app.Workload;
 import io.chronik.bench.machine.DeviceFigures;
@@ -14,6 +15,7 @@ import io.chronik.bench.machine.Volume;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// One run of an application on a new topic, which is deleted afterwards.
 ///
@@ -57,7 +59,12 @@ public record ApplicationRun(Case.App app, double seconds, WarmUpLimits warmUp, 
             var _ = application.warmUp(warmUp, this::syncVolumes);
             Volume.Profile volume = app.volume();
             if (volume == null) return application.measureWhile(Application.forSeconds(seconds));
-            if (app.hasBacklog()) return catchUp(target, application);
+            if (app.hasBacklog())
+                return againstQuiet(application, () -> Backlog.measureDuringCatchUp(target, application));
+            if (app.kind() == Case.App.Kind.COMPACTION)
+                return againstQuiet(
+                        application,
+                        () -> CompactedBacklog.measureDuringCompaction(target, application, disks.getFirst(), seconds));
             if (app.workload().isFullSpeed()) return untilOnDisk(application, volume, disks);
             double writeMs = DiskProbe.syncedWriteMs(disks.getFirst());
             return application.measureWhile(Application.forSeconds(seconds)).with(Metric.SYNCED_WRITE_MS, writeMs);
@@ -82,10 +89,10 @@ public record ApplicationRun(Case.App app, double seconds, WarmUpLimits warmUp, 
         if (app.isOnVolume()) DeviceFigures.sync();
     }
 
-    private Measured catchUp(Target target, Application application) {
+    private Measured againstQuiet(Application application, Supplier<Measured> disturbed) {
         double quietMs =
                 application.measureWhile(Application.forSeconds(seconds)).get(Metric.ACK_P99_MS);
-        return Backlog.measureDuringCatchUp(target, application).with(Metric.QUIET_ACK_P99_MS, quietMs);
+        return disturbed.get().with(Metric.QUIET_ACK_P99_MS, quietMs);
     }
 
     /// The time ends when everything is on the volumes. A broker without fsync would otherwise be measured by its page

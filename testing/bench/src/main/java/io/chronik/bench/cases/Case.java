@@ -52,7 +52,9 @@ public sealed interface Case {
             /// A point of the chart, which has no target and fewer pairs.
             CHART_POINT,
             /// Each run goes on while another consumer reads a backlog from disk.
-            CATCH_UP
+            CATCH_UP,
+            /// Each run goes on while the broker compacts another topic.
+            COMPACTION
         }
 
         public App {

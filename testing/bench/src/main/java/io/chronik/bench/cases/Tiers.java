@@ -115,7 +115,7 @@ public record Tiers(double gb) {
         }
     }
 
-    /// The node's CPU time from the first record until the last closed segment is uploaded. The first two turns warm
+    /// The node's CPU time from the first record until the last closed segment is uploaded. The first turns warm
     /// up.
     private Measured upload(Setup setup, S3Server store) {
         long segmentBytes = Math.min(segmentBytes(), 64 * MIB);
@@ -137,7 +137,7 @@ public record Tiers(double gb) {
             setup.topics.delete(topic);
             return measured;
         };
-        var _ = inTurns(1, turn);
+        var _ = inTurns(4, turn);
         List<List<Measured>> turns = inTurns(5, turn);
         Measured tiered = Measured.meanOf(turns.getLast());
         double untiered = Measured.meanOf(turns.getFirst()).get(Metric.CPU_PER_GIB);

@@ -16,6 +16,7 @@ public final class Volumes {
     public static final String FEW_IOPS = "volume-few-iops-full-16p";
     public static final String RATE_16 = atRate(MAIN_RATE);
     public static final String CATCH_UP = "volume-catch-up";
+    public static final String COMPACTION = "volume-compaction";
     public static final String CLUSTER_FULL_16 = "volume-cluster-full-16p";
 
     /// The records a second of the chart's points.
@@ -40,6 +41,7 @@ public final class Volumes {
         cases.add(standard(FULL_1, both, Workload.fullSpeed(1)));
         cases.add(standard(RATE_16, both, rate16));
         cases.add(standard(CATCH_UP, alone, rate16).as(Kind.CATCH_UP));
+        cases.add(standard(COMPACTION, alone, rate16).as(Kind.COMPACTION));
         cases.add(standard(FULL_1000, both, Workload.fullSpeed(1_000)).as(Kind.KAFKA_FOR_REFERENCE));
         for (int rate : CHART_RATES) {
             if (rate != MAIN_RATE)

@@ -53,6 +53,12 @@ final class VolumeTargets {
                 Metric.ACK_P99_MS,
                 quiet,
                 atMost(3, 1.5)));
+        rows.add(TargetRow.of(
+                load + "producer's p99 ms during a compaction",
+                Volumes.COMPACTION,
+                Metric.ACK_P99_MS,
+                quiet,
+                atMost(3, 1.5)));
         for (int rate : Volumes.CHART_RATES) {
             String name = Volumes.atRate(rate);
             if (!name.equals(Volumes.RATE_16))
