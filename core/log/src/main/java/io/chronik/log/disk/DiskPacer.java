@@ -59,8 +59,7 @@ public final class DiskPacer {
     }
 
     /// While pacing, brings [from, to) of a file with `sizeBytes` into the page cache, one small piece in each turn.
-    /// The
-    /// kernel's own read-ahead asks for megabytes at once, behind which a commit would queue. Blocks.
+    /// The kernel's own read-ahead asks for megabytes at once, behind which a commit would queue. Blocks.
     public void load(Disk disk, Path file, long from, long to, long sizeBytes) {
         awaitTurn(0);
         long end = Math.min(to + READ_BEYOND_BYTES, sizeBytes);

@@ -1,8 +1,7 @@
 package io.chronik.log.disk;
 
 /// The shortest group commit of one kind in the last 30 to 60 s of its use, which is taken to have met no queue. It
-/// takes
-/// two in a row, because one can find its bytes synced already. Not thread-safe.
+/// takes two in a row, because one can find its bytes synced already. Not thread-safe.
 final class FastestCommit {
     private static final long WINDOW_NS = 30_000_000_000L;
 

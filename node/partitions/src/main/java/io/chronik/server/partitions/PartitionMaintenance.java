@@ -104,7 +104,7 @@ public final class PartitionMaintenance {
     /// Holds are asked only about records that would leave the partition. A follower leaves that to its leader,
     /// whose start offset it does not pass.
     private void expire(Partition partition) {
-        if (compacting.replace(partition, true) != null) return;
+        if (defersRetention(partition)) return;
         PartitionView view = partition.view();
         boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
         if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
@@ -134,11 +134,16 @@ public final class PartitionMaintenance {
             if (cleared.isDone()) freeOffset = Math.max(freeOffset, cleared.resultNow());
             else {
                 var _ = cleared.thenAccept(offset -> onLane(partition, RETENTION_FAILED, () -> {
-                    if (partition.view().leaderEpoch() == view.leaderEpoch()) partition.deleteOldSegments(offset);
+                    if (partition.view().leaderEpoch() == view.leaderEpoch() && !defersRetention(partition))
+                        partition.deleteOldSegments(offset);
                 }));
             }
         }
         partition.deleteOldSegments(freeOffset);
+    }
+
+    private boolean defersRetention(Partition partition) {
+        return compacting.replace(partition, true) != null;
     }
 
     /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
