@@ -84,6 +84,11 @@ public record ProducerEntry(
                 transactions);
     }
 
+    /// Whether the transaction of `batch` has its marker.
+    boolean hasEnded(Batch batch) {
+        return batch.lastOffset < transactions.endedAt;
+    }
+
     boolean isInTransaction(short ofEpoch) {
         return transactions.open != null && epoch == ofEpoch;
     }

@@ -86,9 +86,27 @@ public final class ProducerStates {
             if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
             return entry == null ? checkMemory(buffer, at) : Optional.empty();
         }
+        boolean opensTransaction = BatchHeader.isTransactional(buffer, at) && entry.open() == null;
+        if (sameEpoch && (firstSequence != expected || opensTransaction)) {
+            Errors error = checkPredecessors(entry, buffer, at).orElse(null);
+            if (error != null) {
+                rejectedBatches.add(buffer, at, error);
+                return rejected(error, entry, epoch, firstSequence);
+            }
+        }
         return firstSequence == expected
                 ? Optional.empty()
                 : rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, entry, epoch, firstSequence);
+    }
+
+    /// Chooses the errors that keep librdkafka from losing or repeating records (`docs/compatibility.md`). It takes an
+    /// accepted batch as proof that the earlier ones are written. After OUT_OF_ORDER_SEQUENCE_NUMBER, it sends them
+    /// again in a new epoch, even if they are.
+    private Optional<Errors> checkPredecessors(ProducerEntry entry, ByteBuffer buffer, int at) {
+        int sequence = BatchHeader.baseSequence(buffer, at);
+        if (entry.batches().stream().anyMatch(batch -> batch.firstSequence() == sequence && entry.hasEnded(batch)))
+            return Optional.of(Errors.UNKNOWN_PRODUCER_ID);
+        return rejectedBatches.errorBehindLatest(buffer, at);
     }
 
     private Optional<AppendResult> checkMemory(ByteBuffer buffer, int at) {
@@ -104,7 +122,7 @@ public final class ProducerStates {
         int firstSequence = BatchHeader.baseSequence(buffer, at);
         int lastSequence = BatchHeader.lastSequence(buffer, at);
         for (Batch batch : entry.batches()) {
-            if (batch.lastOffset() < entry.transactions().endedAt()) continue;
+            if (entry.hasEnded(batch)) continue;
             if (batch.firstSequence() == firstSequence && batch.lastSequence() == lastSequence) {
                 return Optional.of(new Duplicate(
                         batch.baseOffset(),
@@ -146,7 +164,7 @@ public final class ProducerStates {
     /// Remembers that the batch at `at` will be retried; see [RejectedBatches].
     public void onRetriableRejection(ByteBuffer buffer, int at) {
         if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at))
-            rejectedBatches.add(buffer, at);
+            rejectedBatches.add(buffer, at, Errors.NOT_ENOUGH_REPLICAS); // Every client retries it.
     }
 
     /// Drops all verifications, because those transactions may have ended under another leader.

@@ -108,7 +108,7 @@ class TransactionChecksTest {
         // Then
         refused(write(EPOCH, 0), Errors.INVALID_TXN_STATE);
         admit(EPOCH);
-        refused(write(EPOCH, 0), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        refused(write(EPOCH, 0), Errors.UNKNOWN_PRODUCER_ID);
 
         // When
         log.close();
@@ -116,9 +116,43 @@ class TransactionChecksTest {
         admit(EPOCH);
 
         // Then
-        refused(write(EPOCH, 0), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        refused(write(EPOCH, 0), Errors.UNKNOWN_PRODUCER_ID);
+        refused(write(EPOCH, 1), Errors.UNKNOWN_PRODUCER_ID);
         assertThat(write(EPOCH, 1)).isInstanceOf(Appended.class);
         assertThat(write(EPOCH, 1)).isInstanceOf(Duplicate.class);
+    }
+
+    @Test
+    void aTransactionDoesNotBeginBehindARejectedBatchThatReusesASequence() {
+        // Given
+        admit(EPOCH);
+        write(EPOCH, 0);
+        end(EPOCH, 1, 1);
+        admit(EPOCH);
+
+        // When
+        log.onRetriableRejection(Batches.transactional(PRODUCER, EPOCH, 0, RECORD));
+
+        // Then
+        refused(write(EPOCH, 1), Errors.NOT_ENOUGH_REPLICAS);
+        refused(write(EPOCH, 2), Errors.NOT_ENOUGH_REPLICAS);
+        refused(write(EPOCH, 0), Errors.UNKNOWN_PRODUCER_ID);
+    }
+
+    @Test
+    void aGapBehindARejectedBatchIsRetriableUntilTheProducerGivesThatBatchUp() {
+        // Given
+        log.appendAsLeader(Batches.idempotent(PRODUCER, EPOCH, 0, "a"), 1, Origin.CLIENT, 2000);
+        var third = Batches.idempotent(PRODUCER, EPOCH, 2, "c");
+
+        // When
+        for (int round = 0; round < 2; round++) {
+            log.onRetriableRejection(Batches.idempotent(PRODUCER, EPOCH, 1, "b"));
+            refused(log.appendAsLeader(third, 1, Origin.CLIENT, 2000), Errors.NOT_ENOUGH_REPLICAS);
+        }
+
+        // Then
+        refused(log.appendAsLeader(third, 1, Origin.CLIENT, 2000), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
 
     /// The coordinator may have answered before it ended the transaction: then nobody would end what comes now.
