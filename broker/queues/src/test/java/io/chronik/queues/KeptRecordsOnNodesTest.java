@@ -23,6 +23,8 @@ import io.chronik.net.RawClient;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,9 +126,19 @@ class KeptRecordsOnNodesTest {
         set(ConfigResource.Type.TOPIC, "dlq.jobs", "retention.ms", "1");
         awaitRetentionChecks();
         assertThat(startOffset("dlq.jobs", 0)).isZero();
+        var replicas = cluster.node(2).context().cluster().replicas();
+        Partition letters =
+                replicas.find(new TopicIdPartition(dead, 0, "dlq.jobs")).orElseThrow();
         await(cluster.admin.deleteTopics(List.of("dlq.jobs")).all());
         eventually(
                 () -> assertThat(cluster.node(1).context().image().topic(dead)).isEmpty());
+        eventually(
+                () -> assertThat(cluster.node(2).context().image().topic(dead)).isEmpty());
+        assertThat(replicas.holds()
+                        .clear(letters, Deletion.of(Deleter.LOCAL_RETENTION, 0, 1))
+                        .join())
+                .as("a retention check that meets the deletion")
+                .isZero();
 
         try (RawClient first = cluster.connect(1);
                 RawClient second = cluster.connect(1)) {
