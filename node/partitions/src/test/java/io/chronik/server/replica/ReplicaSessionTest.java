@@ -495,11 +495,12 @@ class ReplicaSessionTest {
     }
 
     /// A leader whose first record of 100 kB is in a segment that has been rolled.
-    private void leaderWithColdRecord(int index) {
+    private Partition leaderWithColdRecord(int index) {
         Partition partition = node.leader(index, 1);
         partition.lane().execute(() -> partition.configure(LogSettings.keepingAll(150_000), 1));
         node.append(partition, "x".repeat(100_000));
         node.append(partition, "y".repeat(100_000));
+        return partition;
     }
 
     @Test
@@ -560,9 +561,8 @@ class ReplicaSessionTest {
     @Test
     void aPartitionInTheIsrDoesNotWaitForAPacedRead() {
         // Given
-        leaderWithColdRecord(0);
         leaderWithColdRecord(1);
-        OneNode.assign(node.partitions.get(0), OneNode.SELF, 2, List.of(OneNode.SELF));
+        OneNode.assign(leaderWithColdRecord(0), OneNode.SELF, 2, List.of(OneNode.SELF));
         openSession();
         pacedReader.hold();
         assertThat(fetch(at(0, 2, 0, -1, 0)).waits()).isTrue();
