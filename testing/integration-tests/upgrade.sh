@@ -21,7 +21,7 @@ if [ ! -d "$old" ]; then
   mkdir -p "${old%/*}"
   source=$(mktemp -d "$old.XXXXXX")
   trap 'rm -rf "$source"' EXIT
-  git -C .. archive "$commit" | tar -x -C "$source"
+  git -C ../.. archive "$commit" | tar -x -C "$source"
   MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(../../chronik --maven)" -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl :chronik-cli -am package
   mv "$(find "$source" -type d -path '*/cli/target/chronik-*/chronik-*' -prune)" "$old"
 fi
