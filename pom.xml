@@ -67,6 +67,7 @@
     <bouncycastle.version>1.82</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
+    <iceberg.version>1.12.0</iceberg.version>
     <jackson.version>2.21.7</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
@@ -210,6 +211,8 @@
           <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version></dependency>
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version></dependency>
       <dependency>
         <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>7.2.2</version>
         <!-- Kotlin's annotations are not needed at run time, and only Wire's code generators use the others. -->

@@ -24,6 +24,7 @@ public final class Tags {
     public static final int SEARCH = 30_110;
     public static final int SCRUB = 30_122;
     public static final int HOLDS = 30_161;
+    public static final int ICEBERG = 30_200;
 
     // Requests between nodes, in DescribeCluster on the internal listener.
     public static final int PEER_REGISTRY = 30_042;
@@ -46,6 +47,8 @@ public final class Tags {
     public static final int PEER_QUERY_HOLDS = 30_163;
     public static final int PEER_CUT = 30_170;
     public static final int PEER_LINK_KEY = 30_190;
+    public static final int PEER_ICEBERG = 30_201;
+    public static final int PEER_ICEBERG_WRITE = 30_202;
 
     // Requests to the controller, in the same way.
     public static final int DECIDE_LINK = 30_051;

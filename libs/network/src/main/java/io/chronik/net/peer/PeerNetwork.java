@@ -67,6 +67,8 @@ public interface PeerNetwork extends AutoCloseable {
         QUERY_CUT,
         /// Asks a leader whether its logs have changed in a way that Parquet copies must follow.
         PARQUET_COPIES,
+        /// Has a leader write the files of an Iceberg table, and forwards requests to the node that commits them.
+        ICEBERG,
         /// Asks which clients a node has seen.
         CLIENT_LIST,
         /// Asks whether a leader is alive, before a Metadata response names it.

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
 /// Reads the state of logs from this node's replicas, and asks other nodes for theirs.
-final class ClusterLeadership implements Leadership {
+public final class ClusterLeadership implements Leadership {
     private static final PeerCall<DescribeLogs, LeaderLogs> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_LEADER_LOGS, "Parquet copies", DescribeLogs.class, LeaderLogs.class),
             PeerNetwork.Purpose.PARQUET_COPIES,
@@ -43,7 +43,7 @@ final class ClusterLeadership implements Leadership {
     record LeaderLogs(List<LeaderLog> logs) {}
 
     /// @param isServing false while this node is fenced or cut off from the controller
-    ClusterLeadership(ServiceCluster cluster, BooleanSupplier isServing) {
+    public ClusterLeadership(ServiceCluster cluster, BooleanSupplier isServing) {
         this.cluster = cluster;
         this.isServing = isServing;
     }

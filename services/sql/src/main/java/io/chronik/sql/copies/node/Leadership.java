@@ -6,7 +6,7 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
 /// What the leaders of a topic's partitions know. Thread-safe.
-interface Leadership {
+public interface Leadership {
     /// Asks the leaders, and blocks. A partition is missing if its leader does not respond or is not ready.
     Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions);
 

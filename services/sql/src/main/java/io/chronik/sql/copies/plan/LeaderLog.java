@@ -49,7 +49,8 @@ public record LeaderLog(
         return ((leaderEpoch + 1L) << COMPACTION_EPOCH_SHIFT) + progress;
     }
 
-    private int epochAt(long offset) {
+    /// -1 if it is unknown.
+    public int epochAt(long offset) {
         int found = -1;
         for (EpochStart start : epochs) {
             if (start.offset() <= offset) found = start.epoch();
