@@ -5,6 +5,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.host.lane.Lanes;
 import io.chronik.http.Router;
+import io.chronik.replication.WallClock;
 
 /// What a service can use from the [configure][Service#configure] phase on, before the node has a cluster.
 public interface ServiceNode {
@@ -19,6 +20,9 @@ public interface ServiceNode {
     MetricRegistry metrics();
 
     HealthChecks health();
+
+    /// The time that a majority of the nodes agree on.
+    WallClock clock();
 
     Lifecycle lifecycle();
 

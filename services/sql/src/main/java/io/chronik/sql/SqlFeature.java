@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds SQL to a node. Everything else is loaded by the first query.
 public final class SqlFeature implements Service {
-    private final Lazy<EngineProcesses> processes = new Lazy<>(
-            () -> guard().build(() -> new EngineProcesses(cluster().node().config(), guard())));
+    private final Lazy<EngineProcesses> processes = new Lazy<>(() ->
+            guard().build(() -> new EngineProcesses(name(), cluster().node().config(), guard())));
     private final Lazy<NodeQueries> queries =
             new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);

@@ -20,6 +20,7 @@ public enum HoldKind {
     BACKUP_POINT("a backup point"),
     RESTORED_CLUSTER("a restored cluster"),
     QUERY("a running query"),
+    ICEBERG_TABLE("an Iceberg table"),
     /// The holder cannot tell yet what it needs.
     UNKNOWN("unknown needs");
 
@@ -45,14 +46,14 @@ public enum HoldKind {
     public boolean isOfGroup() {
         return switch (this) {
             case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, DEAD_LETTERS -> true;
-            case PENDING_UPLOAD, TIERED_HISTORY, BACKUP_POINT, RESTORED_CLUSTER, QUERY, UNKNOWN -> false;
+            case PENDING_UPLOAD, TIERED_HISTORY, BACKUP_POINT, RESTORED_CLUSTER, QUERY, ICEBERG_TABLE, UNKNOWN -> false;
         };
     }
 
     public boolean binds(Deleter deleter) {
         boolean isRetention = deleter == Deleter.LOCAL_RETENTION || deleter == Deleter.STORE_RETENTION;
         return switch (this) {
-            case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, QUERY ->
+            case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, QUERY, ICEBERG_TABLE ->
                 isRetention || deleter == Deleter.COMPACTION;
             case DEAD_LETTERS -> isRetention;
             case PENDING_UPLOAD ->
@@ -73,6 +74,7 @@ public enum HoldKind {
                     REDRIVEN_JOBS,
                     DEAD_LETTERS,
                     TIERED_HISTORY,
+                    ICEBERG_TABLE,
                     UNKNOWN -> pressure == Pressure.FULL;
             case BACKUP_POINT, RESTORED_CLUSTER -> false;
         };
@@ -84,7 +86,7 @@ public enum HoldKind {
             case QUERY -> OptionalLong.of(HOUR_MS);
             case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, PENDING_UPLOAD -> OptionalLong.of(24 * HOUR_MS);
             case REDRIVEN_JOBS -> OptionalLong.of(7 * 24 * HOUR_MS);
-            case FAILED_JOBS, DEAD_LETTERS, TIERED_HISTORY, BACKUP_POINT, RESTORED_CLUSTER, UNKNOWN ->
+            case FAILED_JOBS, DEAD_LETTERS, TIERED_HISTORY, BACKUP_POINT, RESTORED_CLUSTER, ICEBERG_TABLE, UNKNOWN ->
                 OptionalLong.empty();
         };
     }

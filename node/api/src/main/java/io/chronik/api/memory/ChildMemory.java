@@ -33,7 +33,7 @@ public final class ChildMemory {
     private final LongFunction<OptionalLong> residentBytes;
     private final List<Reservation> granted = new ArrayList<>();
 
-    /// At most the concurrent queries, the Parquet writer and the search process.
+    /// At most the concurrent queries, the two writers of Parquet files and the search process.
     private final Deque<Reservation> waiting = new ArrayDeque<>();
 
     private boolean hasWarned;

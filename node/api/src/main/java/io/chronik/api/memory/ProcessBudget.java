@@ -37,6 +37,7 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
     public enum Child {
         QUERY("a SQL query", SQL_MEMORY),
         COPIER("the Parquet writer", SQL_MEMORY),
+        TABLES("the writer of Iceberg tables", SQL_MEMORY),
         /// Runs for as long as the node has an index, so nothing waits for it to end.
         SEARCH("the search process", SEARCH_HEAP);
 

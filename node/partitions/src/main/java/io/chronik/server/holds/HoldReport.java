@@ -145,7 +145,10 @@ public final class HoldReport {
     private static boolean needsAttention(Seen seen) {
         Stop stop = seen.stop;
         HoldKind kind = stop.clearance.holding().getFirst().kind();
-        boolean mayPass = kind == HoldKind.UNKNOWN || kind == HoldKind.PENDING_UPLOAD || kind == HoldKind.QUERY;
+        boolean mayPass = kind == HoldKind.UNKNOWN
+                || kind == HoldKind.PENDING_UPLOAD
+                || kind == HoldKind.QUERY
+                || kind == HoldKind.ICEBERG_TABLE;
         if (!stop.partition.view().leading() || (mayPass && seen.atMs - stop.sinceMs < PASSING_MS)) return false;
         boolean isOversized =
                 stop.wanted.deleter() != Deleter.COMPACTION && stop.clearance.endOffset() < stop.wanted.agedOffset();

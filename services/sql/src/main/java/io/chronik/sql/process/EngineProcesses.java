@@ -30,6 +30,7 @@ public final class EngineProcesses implements AutoCloseable {
     private static final String LAUNCHER = "io.chronik.sql.child.EngineLauncher";
     private static final String CODECS = "codecs";
 
+    private final String name;
     private final Path directory;
     private final Path libraryDirectory;
     private final Path childDirectories;
@@ -44,20 +45,23 @@ public final class EngineProcesses implements AutoCloseable {
     private boolean hasCleanedUp;
     private boolean isClosed;
 
-    public EngineProcesses(NodeConfig config, FeatureGuard guard) {
+    /// @param name of the feature, and of its directory
+    public EngineProcesses(String name, NodeConfig config, FeatureGuard guard) {
+        this.name = name;
         this.guard = guard;
         settings = config.settings();
-        directory = config.storage().directory().resolve("sql").toAbsolutePath();
+        directory = config.storage().directory().resolve(name).toAbsolutePath();
         children = new ChildGroup(directory, guard);
         libraryDirectory = settings.text(LIBRARY_DIRECTORY)
                 .filter(path -> !path.isEmpty())
-                .map(path -> Path.of(path, "chronik-sql-" + config.nodeId()).toAbsolutePath())
+                .map(path ->
+                        Path.of(path, "chronik-" + name + "-" + config.nodeId()).toAbsolutePath())
                 .orElse(directory.resolve("library"));
         childDirectories = directory.resolve("children");
         nice = settings.number("chronik.sql.nice");
     }
 
-    /// The node's `sql/`.
+    /// The feature's directory, such as `sql/`.
     public Path directory() {
         return directory;
     }
@@ -94,7 +98,7 @@ public final class EngineProcesses implements AutoCloseable {
             Path codecs =
                     Files.createDirectories(libraryDirectory.resolve(CODECS).resolve(number));
             ChildLaunch launch = new ChildLaunch(
-                    "sql",
+                    name,
                     LAUNCHER,
                     memory.heapBytes(),
                     nice,

@@ -3,8 +3,8 @@ package io.chronik.sql.iceberg.message;
 import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
 import java.util.Optional;
-/// A request about Iceberg tables, to any node.
 
+/// A request about Iceberg tables, to any node.
 public sealed interface IcebergRequest {
     Extension<IcebergRequest, IcebergTables> EXTENSION =
             new Extension<>(Tags.ICEBERG, "Iceberg tables", IcebergRequest.class, IcebergTables.class);

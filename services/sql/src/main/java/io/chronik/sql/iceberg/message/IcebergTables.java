@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.message;
 
 import java.util.List;
+
 /// @param tables sorted by name
 /// @param warnings sentences that say why the list may be incomplete
-
 public record IcebergTables(List<TableStatus> tables, List<String> warnings) {}

@@ -2,6 +2,7 @@ package io.chronik.sql.iceberg.message;
 
 import java.util.List;
 import java.util.Optional;
+
 /// The state of one Iceberg table.
 ///
 /// @param state [#STARTING], [#ACTIVE], [#FAILING], [#STOPPED] or [#DISABLED]
@@ -11,7 +12,6 @@ import java.util.Optional;
 /// @param missedOffsets offsets that were deleted or compacted before the table had them
 /// @param problem why it is failing or stopped, as a clause
 /// @param notes sentences about the table's contents
-
 public record TableStatus(
         String table,
         String topic,

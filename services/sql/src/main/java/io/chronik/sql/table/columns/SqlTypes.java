@@ -82,7 +82,7 @@ public final class SqlTypes {
     }
 
     /// Whether a struct can have fields of exactly these names.
-    static boolean areUsable(Collection<String> names) {
+    public static boolean areUsable(Collection<String> names) {
         Set<String> taken = new HashSet<>();
         return names.stream()
                 .allMatch(name -> printable(name).equals(name) && taken.add(name.toLowerCase(Locale.ROOT)));
@@ -138,7 +138,7 @@ public final class SqlTypes {
                 .toList();
     }
 
-    private static String printable(String name) {
+    public static String printable(String name) {
         return name.isEmpty() ? "field" : CONTROL_CHARACTER.matcher(name).replaceAll("_");
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Fills the vectors of one column, and counts the values that do not fit. Without a vector, it only checks them. Not
 /// thread-safe.
-final class ColumnWriter {
+public final class ColumnWriter {
 
     private final ScanColumn column;
     private final DataType type;
@@ -35,7 +35,7 @@ final class ColumnWriter {
     private byte @Nullable [][] texts;
 
     /// @param memberIndex of a field in [RecordJson#members]
-    ColumnWriter(ScanColumn column, int memberIndex) {
+    public ColumnWriter(ScanColumn column, int memberIndex) {
         this.column = column;
         this.memberIndex = memberIndex;
         type = column.type();
@@ -44,20 +44,20 @@ final class ColumnWriter {
         mismatchReason = isScalar ? column.sqlType() : "the nested type";
     }
 
-    ScanColumn.Origin origin() {
+    public ScanColumn.Origin origin() {
         return column.origin();
     }
 
-    void begin(DuckDBWritableVector target) {
+    public void begin(DuckDBWritableVector target) {
         vector = target;
         if (transport == SqlTypes.Transport.VARCHAR) texts = new byte[(int) target.rowCount()][];
     }
 
-    void setNull(int row) {
+    public void setNull(int row) {
         if (texts == null && vector != null) vector.setNull(row);
     }
 
-    void setLong(int row, long value) {
+    public void setLong(int row, long value) {
         vector().setLong(row, value);
     }
 
@@ -65,12 +65,12 @@ final class ColumnWriter {
         vector().setBoolean(row, value);
     }
 
-    void setText(int row, byte @Nullable [] text) {
+    public void setText(int row, byte @Nullable [] text) {
         if (text != null && texts != null) texts[row] = text;
     }
 
     /// Returns false if the value does not fit.
-    boolean setMember(int row, RecordCursor record, RecordJson json) {
+    public boolean setMember(int row, RecordCursor record, RecordJson json) {
         MemberPositions members = json.members();
         if (members.has(memberIndex))
             return set(row, record, json.array(), members.start(memberIndex), members.end(memberIndex));
@@ -79,7 +79,7 @@ final class ColumnWriter {
     }
 
     /// Returns false if the value does not fit.
-    boolean set(int row, RecordCursor record, byte[] in, int start, int end) {
+    public boolean set(int row, RecordCursor record, byte[] in, int start, int end) {
         if (in[start] == 'n') {
             setNull(row);
             return true;
@@ -118,7 +118,7 @@ final class ColumnWriter {
         mismatches.add(new Problem(record.partition(), record.offset(), count, mismatchReason));
     }
 
-    void finish(int rows, OffsetRange done, ScanCounters counters) {
+    public void finish(int rows, OffsetRange done, ScanCounters counters) {
         if (texts != null) vector().setStringUtf8Batch(0, rows == texts.length ? texts : Arrays.copyOf(texts, rows));
         texts = null;
         if (!mismatches.isEmpty()) counters.mismatches(column.name()).add(done, mismatches);

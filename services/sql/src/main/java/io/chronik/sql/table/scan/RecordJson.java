@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the [typed form][io.chronik.schemas.TypedReader] of a record's value: the value itself, or its decoded form if
 /// it has a schema. The accessors describe the record that was last read. Not thread-safe.
-final class RecordJson {
+public final class RecordJson {
     private final TopicSchemas schemas;
     private final MemberPositions members;
     private final IdentityHashMap<DataType, ValueSchema> envelopes = new IdentityHashMap<>();
@@ -27,13 +27,13 @@ final class RecordJson {
     private TopicSchemas.@Nullable Payload payload;
     private @Nullable String schemaProblem;
 
-    RecordJson(TopicSchemas schemas, MemberPositions members) {
+    public RecordJson(TopicSchemas schemas, MemberPositions members) {
         this.schemas = schemas;
         this.members = members;
     }
 
     /// Reads a record that is not a tombstone, and returns whether its value is JSON.
-    boolean read(RecordCursor record) {
+    public boolean read(RecordCursor record) {
         byte[] in = record.array();
         int from = record.valueStart();
         int to = from + record.valueLength();
@@ -42,7 +42,7 @@ final class RecordJson {
     }
 
     /// Like [#read], but also finds a schema that only a header names.
-    boolean readWithSchema(RecordCursor record) {
+    public boolean readWithSchema(RecordCursor record) {
         schemaProblem = null;
         try {
             TopicSchemas.Payload found = schemas.find(RecordPart.VALUE, record);
@@ -99,7 +99,7 @@ final class RecordJson {
 
     /// The text of `_value` for a record that is JSON: as `chronik consume` shows it.
     @SuppressWarnings("ReferenceEquality") // Whether the JSON is the stored bytes, and not a decoded copy.
-    byte @Nullable [] shown(RecordCursor record) {
+    public byte @Nullable [] shown(RecordCursor record) {
         try {
             if (payload != null) return payload.shown();
         } catch (InvalidPayloadException tooLarge) {
@@ -114,14 +114,14 @@ final class RecordJson {
     }
 
     /// Why the value is not JSON.
-    String problem() {
+    public String problem() {
         return schemaProblem != null
                 ? schemaProblem
                 : "it is not valid JSON in UTF-8, or has more than " + JsonScanner.MAX_DEPTH + " levels";
     }
 
     /// The same object for records with the same schema.
-    ValueSchema schema() {
+    public ValueSchema schema() {
         return schema;
     }
 
@@ -130,19 +130,19 @@ final class RecordJson {
     }
 
     /// Valid if the value is an object.
-    MemberPositions members() {
+    public MemberPositions members() {
         return members;
     }
 
-    byte[] array() {
+    public byte[] array() {
         return array;
     }
 
-    int start() {
+    public int start() {
         return start;
     }
 
-    int end() {
+    public int end() {
         return end;
     }
 }

@@ -15,13 +15,13 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /// The text of the columns `_key`, `_value` and `_headers`, in UTF-8.
-final class RecordTexts {
+public final class RecordTexts {
     private static final byte[] NO_HEADERS = {'{', '}'};
 
     private RecordTexts() {}
 
     /// A key with a schema is JSON, except that a string has no quotes.
-    static byte @Nullable [] key(RecordCursor record, TopicSchemas schemas) {
+    public static byte @Nullable [] key(RecordCursor record, TopicSchemas schemas) {
         if (record.keyLength() < 0) return null;
         byte[] in = record.array();
         int start = record.keyStart();
@@ -39,14 +39,14 @@ final class RecordTexts {
     }
 
     /// For a value that is not JSON.
-    static byte @Nullable [] value(RecordCursor record) {
+    public static byte @Nullable [] value(RecordCursor record) {
         if (record.valueLength() < 0) return null;
         return BinaryText.of(record.array(), record.valueStart(), record.valueStart() + record.valueLength());
     }
 
     /// A JSON object. A repeated name has its last value, and the earlier values are under `name#1`, `name#2` and so
     /// on, from the oldest.
-    static byte[] headers(RecordCursor record) {
+    public static byte[] headers(RecordCursor record) {
         if (!record.hasHeaders()) return NO_HEADERS;
         List<Header> headers = record.headers();
         Map<String, Integer> lastIndexes = new HashMap<>();

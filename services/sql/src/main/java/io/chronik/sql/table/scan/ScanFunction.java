@@ -70,6 +70,16 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
         return sql.toString();
     }
 
+    /// The type in which a table function hands over the column.
+    public static DuckDBColumnType transportOf(ScanColumn column) {
+        return switch (SqlTypes.transport(column.type())) {
+            case BOOLEAN -> DuckDBColumnType.BOOLEAN;
+            case BIGINT -> DuckDBColumnType.BIGINT;
+            case DOUBLE -> DuckDBColumnType.DOUBLE;
+            case VARCHAR -> DuckDBColumnType.VARCHAR;
+        };
+    }
+
     /// Qualified, because a field can have the same name.
     private static String rawName(int index) {
         return NAME + ".c" + index;
@@ -79,14 +89,7 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
     public Scan bind(DuckDBTableFunctionBindInfo info) {
         Scan scan = scans.get(info.getParameter(0).getInt());
         for (int i = 0; i < scan.columns().size(); i++) {
-            info.addResultColumn(
-                    "c" + i,
-                    switch (SqlTypes.transport(scan.columns().get(i).type())) {
-                        case BOOLEAN -> DuckDBColumnType.BOOLEAN;
-                        case BIGINT -> DuckDBColumnType.BIGINT;
-                        case DOUBLE -> DuckDBColumnType.DOUBLE;
-                        case VARCHAR -> DuckDBColumnType.VARCHAR;
-                    });
+            info.addResultColumn("c" + i, transportOf(scan.columns().get(i)));
         }
         info.setCardinality(scan.offsets(), false);
         return scan;

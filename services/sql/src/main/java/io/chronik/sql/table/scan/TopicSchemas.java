@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// The schemas of one topic's records, as one query's principal may see them. Thread-safe.
 ///
 /// If the registry does not respond, the query fails. A schema that is unknown or forbidden makes records undecodable.
-final class TopicSchemas {
+public final class TopicSchemas {
     /// Binary values can seem to have a different schema id each.
     private static final int MAX_MISSES = 256;
 
@@ -77,7 +77,7 @@ final class TopicSchemas {
     private volatile boolean wasDenied;
     private volatile @Nullable Boolean hasKeySubject;
 
-    TopicSchemas(LogReads reads, String topic) {
+    public TopicSchemas(LogReads reads, String topic) {
         this.reads = reads;
         this.topic = topic;
         registry = reads.call(TopicSource::registry);
@@ -136,7 +136,7 @@ final class TopicSchemas {
     }
 
     /// What the typed forms of the values that were read depend on.
-    List<LaterVersions.Basis> bases() {
+    public List<LaterVersions.Basis> bases() {
         return bases.stream()
                 .sorted(Comparator.comparing(LaterVersions.Basis::subject))
                 .toList();

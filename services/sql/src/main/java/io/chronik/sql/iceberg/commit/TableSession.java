@@ -1,0 +1,90 @@
+package io.chronik.sql.iceberg.commit;
+
+import io.chronik.admin.Failure;
+import io.chronik.sql.iceberg.call.ChildCall;
+import io.chronik.sql.iceberg.call.Job;
+import io.chronik.sql.iceberg.catalog.NodeStore;
+import io.chronik.sql.iceberg.catalog.StoreCatalog;
+import io.chronik.sql.iceberg.state.Head;
+import io.chronik.sql.iceberg.state.TableKeys;
+import io.chronik.sql.iceberg.state.TableSettings;
+import io.chronik.sql.iceberg.state.TableState;
+import io.chronik.sql.iceberg.state.TableStopped;
+import io.chronik.sql.iceberg.state.TableVersion;
+import java.util.List;
+import java.util.Optional;
+
+/// One term of a table's committer. After any failure, begin another: that settles a commit whose outcome is unknown.
+/// Not thread-safe.
+final class TableSession {
+    /// Iceberg rejects metadata whose times go back by a minute, so one commit from the future would stop the table.
+    private static final long MAX_SKEW_MS = 25_000;
+
+    private final Surroundings node;
+    private final TableState.Source source;
+    private final StoreCatalog.Term term;
+    private final TableKeys keys;
+
+    TableSession(Surroundings node, String table, TableState.Source source) {
+        this.node = node;
+        this.source = source;
+        term = node.catalog().begin(table);
+        keys = new TableKeys(node.catalog().store().url(), table, term.name());
+        version().ifPresent(version -> version.state().source().require(source));
+        // A new table would take them for orphans.
+        if (term.head().isEmpty()
+                && !node.catalog().store().list(keys.prefix() + "data/").isEmpty())
+            throw new TableStopped(source.location() + " has data files, but iceberg/catalog/" + table
+                    + " in the store has no commit; restore that directory, or move the files away");
+    }
+
+    TableKeys keys() {
+        return keys;
+    }
+
+    TableState.Source source() {
+        return source;
+    }
+
+    Optional<TableVersion> version() {
+        return term.head().flatMap(Head::version);
+    }
+
+    /// The current version. The term is checked afterwards, so a change that builds on it precedes any successor's.
+    TableVersion open(TableSettings settings) {
+        TableVersion version =
+                version().filter(known -> !known.isExternal()).orElseGet(() -> apply(settings, new Job.Open()));
+        term.requireCurrent();
+        return version;
+    }
+
+    TableVersion apply(TableSettings settings, Job.Action action) {
+        Optional<Job.ExternalCatalog> external = node.externalCatalog();
+        if (version()
+                .filter(known -> known.isExternal() != external.isPresent())
+                .isPresent())
+            throw TableStopped.diverged(
+                    "the table is in another catalog than chronik.iceberg.catalog.url of this node says");
+        if (Math.abs(System.currentTimeMillis() - node.clock().nowMs()) > MAX_SKEW_MS)
+            throw new Failure("the clock of the node that commits it is wrong");
+        Job job = new Job.OnTable(
+                keys, source, settings, external, version(), node.clock().retentionNowMs(), action);
+        TableVersion next = ((ChildCall.AtVersion) node.run(job)).version();
+        if (!version().equals(Optional.of(next))) term.commit(new Head(source, Optional.of(next)));
+        return next;
+    }
+
+    void drop(TableSettings settings) {
+        if (version().filter(TableVersion::isExternal).isPresent()
+                && node.externalCatalog().isPresent()) apply(settings, new Job.Drop());
+        term.commit(new Head(source, Optional.empty()));
+        NodeStore store = node.catalog().store();
+        List<String> files = store.list(keys.prefix());
+        // A successor's catalog may already have written files, whose names have no term.
+        boolean hasSuccessor = !term.isCurrent();
+        store.delete(files.stream()
+                .filter(key -> !keys.isOfLaterTerm(key)
+                        && !(hasSuccessor && TableKeys.termOf(key).isEmpty()))
+                .toList());
+    }
+}

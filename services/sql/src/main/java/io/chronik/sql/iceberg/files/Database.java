@@ -1,0 +1,157 @@
+package io.chronik.sql.iceberg.files;
+
+import io.chronik.admin.Failure;
+import io.chronik.sql.iceberg.call.NewFile;
+import io.chronik.sql.iceberg.columns.Columns;
+import io.chronik.sql.iceberg.columns.Field;
+import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.syntax.SqlNames;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+import org.duckdb.DuckDBFunctions;
+import org.duckdb.DuckDBTableFunctionBuilder;
+
+/// A DuckDB database in memory. It may use all the memory of the process, so jobs take turns to have one. A thread may
+/// open a second one for a small query. Not thread-safe.
+final class Database implements AutoCloseable {
+    private static final ReentrantLock TURN = new ReentrantLock(true);
+
+    /// Each column that has statistics adds to every entry of the manifests.
+    private static final int MAX_STATS_COLUMNS = 100;
+
+    private static final int MAX_BOUND_CHARS = 64;
+    private static final long ROW_GROUP_VALUES = 2_000_000;
+
+    /// A Parquet file on the local disk.
+    record LocalFile(Path path, long records, Map<Integer, NewFile.ColumnStats> columns) {}
+
+    private final DuckDBConnection connection;
+
+    Database(QueryLimits limits, Path spill) {
+        Properties options = new Properties();
+        options.setProperty("threads", Integer.toString(limits.threads()));
+        options.setProperty("memory_limit", limits.memoryBytes() + "B");
+        options.setProperty("temp_directory", limits.spillBytes() == 0 ? "" : spill.toString());
+        options.setProperty("max_temp_directory_size", limits.spillBytes() + "B");
+        options.setProperty(DuckDBDriver.JDBC_STREAM_RESULTS, "true");
+        for (String off : List.of(
+                "autoinstall_known_extensions",
+                "autoload_known_extensions",
+                "preserve_insertion_order",
+                "enable_external_file_cache")) options.setProperty(off, "false");
+        try {
+            connection = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", options);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+        execute("SET TimeZone = 'UTC'; SET Calendar = 'gregorian'");
+        TURN.lock();
+    }
+
+    void execute(String sql) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    interface ResultReader<T> {
+        T read(ResultSet result) throws SQLException;
+    }
+
+    <T> T query(String sql, ResultReader<T> reader) {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            return reader.read(result);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    LocalFile write(RowFunction rows, List<Field> fields, Path path) {
+        try (DuckDBTableFunctionBuilder builder = DuckDBFunctions.tableFunction()) {
+            builder.withName(RowFunction.NAME).withFunction(rows).register(connection);
+            return write(rows.select(), fields, path);
+        } catch (SQLException | Failure e) {
+            throw rows.failure().orElseGet(() -> failure(e));
+        }
+    }
+
+    /// @param select has the `fields` under their names in the table
+    LocalFile write(String select, List<Field> fields, Path path) {
+        List<String> names = Columns.names(fields, true);
+        long rowGroup = Math.clamp(
+                ROW_GROUP_VALUES / fields.stream().flatMap(Field::all).count(), 2_048, 122_880);
+        String copy = "COPY (" + select + ") TO " + SqlNames.literal(path.toString())
+                + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
+                + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
+                + ids(fields, names) + "})";
+        return query(copy, result -> {
+            if (!result.next()) throw new Failure("DuckDB has written no file");
+            Map<?, ?> all = (Map<?, ?>) result.getObject("column_statistics");
+            Map<Integer, NewFile.ColumnStats> columns = new TreeMap<>();
+            for (int i = 0; i < Math.min(fields.size(), MAX_STATS_COLUMNS); i++) {
+                if (fields.get(i).children().isEmpty()
+                        && all.get(SqlNames.quoted(names.get(i))) instanceof Map<?, ?> stats
+                        && stats.get("null_count") instanceof String nulls)
+                    columns.put(
+                            fields.get(i).id(),
+                            new NewFile.ColumnStats(Long.parseLong(nulls), bound(stats, "min"), bound(stats, "max")));
+            }
+            return new LocalFile(path, result.getLong("count"), columns);
+        });
+    }
+
+    private static Optional<String> bound(Map<?, ?> stats, String name) {
+        return Optional.ofNullable((String) stats.get(name))
+                .filter(text -> text.length() <= MAX_BOUND_CHARS && "true".equals(stats.get(name + "_is_exact")));
+    }
+
+    private static String ids(List<Field> fields, List<String> names) {
+        return IntStream.range(0, fields.size())
+                .mapToObj(i -> SqlNames.literal(names.get(i)) + ": " + ids(fields.get(i)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String ids(Field field) {
+        if (field.children().isEmpty()) return Integer.toString(field.id());
+        String parts = switch (field.type()) {
+            case Field.LIST -> "'element': " + ids(field.element());
+            case Field.MAP -> "'key': " + (field.id() + 1) + ", 'value': " + ids(field.element());
+            default ->
+                ids(field.children(), field.children().stream().map(Field::name).toList());
+        };
+        return "{" + Field.ID_NAME + ": " + field.id() + ", " + parts + "}";
+    }
+
+    static Failure failure(Exception cause) {
+        return new Failure(
+                String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+            // The driver keeps a list of all functions that were ever registered.
+            DuckDBDriver.clearFunctionsRegistry();
+        } catch (SQLException e) {
+            throw failure(e);
+        } finally {
+            TURN.unlock();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.chronik.sql.iceberg.node;
+
+import io.chronik.admin.Failure;
+import io.chronik.api.child.ChildEnded;
+import io.chronik.sql.copies.node.Leadership;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.iceberg.commit.Committer;
+import io.chronik.sql.iceberg.commit.Schedule;
+import io.chronik.sql.iceberg.message.TableStatus;
+import io.chronik.sql.iceberg.state.Progress;
+import io.chronik.sql.iceberg.state.TableState;
+import io.chronik.sql.iceberg.state.TableStopped;
+import io.chronik.sql.iceberg.state.TableVersion;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the rounds of a table that this node commits, and knows how they went. One thread calls [#poll], and any may
+/// call the other methods.
+final class TableTask {
+    private static final Logger LOG = LoggerFactory.getLogger(TableTask.class);
+    private static final long REPORTED_AFTER_MS = 30_000;
+
+    private record Problem(String reason, boolean stopsTable, long sinceMs) {}
+
+    private final Committer committer;
+    private final Leadership leadership;
+    private final LongAdder failures = new LongAdder();
+    private Schedule schedule = new Schedule();
+    private volatile Assignment assignment;
+    private volatile Map<Integer, LeaderLog> logs = Map.of();
+    private volatile @Nullable Problem problem;
+
+    TableTask(Assignment assignment, Committer committer, Leadership leadership) {
+        this.assignment = assignment;
+        this.committer = committer;
+        this.leadership = leadership;
+    }
+
+    /// Runs a round if one is due, and returns whether it did.
+    boolean poll(Assignment now) {
+        if (!now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new Schedule();
+        assignment = now;
+        long startMs = steadyMs();
+        Progress progress =
+                committer.version().map(version -> version.state().progress()).orElse(Progress.NONE);
+        boolean hasNews = askLeaders().values().stream()
+                .anyMatch(log -> progress.of(log).endOffset() < log.stableOffset()
+                        || progress.of(log).isAheadOf(log));
+        if (!schedule.isDue(hasNews, startMs)) return false;
+        try {
+            Committer.Outcome outcome = committer.round(now.topic(), now.settings(), this::askLeaders);
+            if (outcome.problem().isPresent())
+                throw new Failure(outcome.problem().get());
+            schedule.onRound(now.settings(), outcome, startMs);
+            if (problem != null)
+                LOG.atInfo().addKeyValue("topic", now.topic().name()).log("an Iceberg table is written again");
+            problem = null;
+        } catch (Failure | TableStopped | ChildEnded e) {
+            onFailure(
+                    String.valueOf(e.getMessage())
+                            .replaceAll("\\p{Cntrl}+", " ")
+                            .replaceFirst("\\.$", ""),
+                    e instanceof TableStopped,
+                    startMs);
+        }
+        return true;
+    }
+
+    private void onFailure(String reason, boolean stopsTable, long startMs) {
+        Problem last = problem;
+        if (last == null || last.stopsTable() != stopsTable)
+            LOG.atWarn()
+                    .addKeyValue("topic", assignment.topic().name())
+                    .addKeyValue("reason", reason)
+                    .log("cannot write an Iceberg table");
+        problem = new Problem(reason, stopsTable, last == null ? startMs : last.sinceMs());
+        failures.increment();
+        schedule.onFailure(steadyMs());
+    }
+
+    Map<Integer, LeaderLog> askLeaders() {
+        Map<Integer, LeaderLog> found =
+                leadership.logs(assignment.topic().id(), assignment.topic().partitions());
+        logs = found;
+        return found;
+    }
+
+    Map<Integer, LeaderLog> lastLogs() {
+        return logs;
+    }
+
+    Committer committer() {
+        return committer;
+    }
+
+    long failureCount() {
+        return failures.sum();
+    }
+
+    TableStatus status(Map<Integer, LeaderLog> found) {
+        Optional<TableVersion> version = committer.version();
+        Optional<Problem> now = Optional.ofNullable(problem);
+        Progress progress = version.map(TableVersion::state)
+                .filter(state ->
+                        state.source().topicId().equals(assignment.topic().id()))
+                .map(TableState::progress)
+                .orElse(Progress.NONE);
+        return TableReports.status(
+                assignment.topic().name(),
+                assignment.settings(),
+                version,
+                now.map(each -> each.stopsTable() ? TableStatus.STOPPED : TableStatus.FAILING)
+                        .orElse(version.isPresent() ? TableStatus.ACTIVE : TableStatus.STARTING),
+                found.size() == assignment.topic().partitionCount()
+                        ? Optional.of(progress.lagIn(found.values()))
+                        : Optional.empty(),
+                now.map(Problem::reason));
+    }
+
+    Stream<String> findings(long nowMs) {
+        String subject = "The Iceberg table of the topic " + assignment.topic().name();
+        return Stream.concat(
+                Stream.ofNullable(problem)
+                        .filter(each -> each.stopsTable() || steadyMs() - each.sinceMs() >= REPORTED_AFTER_MS)
+                        .map(each -> subject + (each.stopsTable() ? " is stopped: " : " is failing: ") + each.reason()
+                                + ". Retention waits for it."),
+                committer.version().stream()
+                        .map(version -> version.state().progress())
+                        .filter(progress -> nowMs - progress.missedMs() < TimeUnit.DAYS.toMillis(1))
+                        .map(progress -> subject + " has a gap: " + TableReports.missed(progress)));
+    }
+
+    private static long steadyMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

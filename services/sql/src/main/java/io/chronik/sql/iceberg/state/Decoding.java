@@ -1,0 +1,35 @@
+package io.chronik.sql.iceberg.state;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.schema.LaterVersions;
+import io.chronik.sql.iceberg.columns.Columns;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// How the rows of a table were made from their records.
+///
+/// @param bases the versions of the subjects by which they were resolved
+/// @param errorRecords how many were written with an `_error`
+/// @param obstacle why a rewrite would lose values, as a clause
+public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long errorRecords, Optional<String> obstacle) {
+    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty());
+
+    /// After more rows were written. Only the newest basis of a subject is kept.
+    public Decoding plus(Columns next, Collection<LaterVersions.Basis> used, long errors) {
+        Map<String, LaterVersions.Basis> bySubject = new TreeMap<>();
+        bases.forEach(basis -> bySubject.put(basis.subject(), basis));
+        boolean hasNewVersion = false;
+        for (LaterVersions.Basis basis : used)
+            hasNewVersion |= !basis.equals(requireNonNullElse(bySubject.put(basis.subject(), basis), basis));
+        return new Decoding(
+                hasNewVersion ? next.stale() : next,
+                new LinkedHashSet<>(bySubject.values()),
+                errorRecords + errors,
+                hasNewVersion || !next.equals(columns) ? Optional.empty() : obstacle);
+    }
+}

@@ -1,0 +1,62 @@
+package io.chronik.sql.iceberg.table;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Chooses the files to merge. Only files of a similar size are, so a row is written again at most four times. Pure.
+final class Merges {
+    private static final int MIN_FILES = 8;
+    private static final int MAX_FILES = 64;
+    private static final long TARGET_BYTES = 128 << 20;
+    private static final List<Long> SIZE_CLASSES = List.of(64L << 10, 512L << 10, 4L << 20, 32L << 20);
+
+    private Merges() {}
+
+    static boolean isCandidate(LiveFile file) {
+        return isSparse(file) || (!file.isForeign() && sizeClass(file) < SIZE_CLASSES.size());
+    }
+
+    /// The files for the next merge, or none.
+    static List<LiveFile> next(List<LiveFile> candidates) {
+        List<LiveFile> due = candidates.stream()
+                .collect(Collectors.groupingBy(Merges::sizeClass, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(files -> files.size() >= MIN_FILES)
+                .findFirst()
+                .orElseGet(() -> candidates.stream()
+                        .filter(file -> isSparse(file) && sizeClass(file) > 0)
+                        .toList());
+        return due.isEmpty() ? due : groups(due).getFirst();
+    }
+
+    /// Divides files into groups that each make one file of neighbouring commits.
+    static List<List<LiveFile>> groups(List<LiveFile> files) {
+        List<List<LiveFile>> groups = new ArrayList<>();
+        long bytes = TARGET_BYTES;
+        for (LiveFile file : files.stream()
+                .sorted(Comparator.comparing(each -> each.data().dataSequenceNumber()))
+                .toList()) {
+            if (bytes >= TARGET_BYTES || groups.getLast().size() == MAX_FILES) {
+                groups.add(new ArrayList<>());
+                bytes = 0;
+            }
+            groups.getLast().add(file);
+            bytes += file.data().fileSizeInBytes();
+        }
+        return groups;
+    }
+
+    private static boolean isSparse(LiveFile file) {
+        return 3 * file.deletedRecords() >= file.data().recordCount();
+    }
+
+    private static long sizeClass(LiveFile file) {
+        return SIZE_CLASSES.stream()
+                .filter(limit -> file.data().fileSizeInBytes() >= limit)
+                .count();
+    }
+}
