@@ -2,7 +2,7 @@
 ///
 /// | package | runs in | job |
 /// |---|---|---|
-/// | `plan` | | decides which files are valid, and which to write or upload next |
+/// | `plan` | | decides which files are valid, and which to write, evict or upload next |
 /// | `disk`, `bucket` | the node | keep the files |
 /// | `node` | the node | follows the topics, and tells queries which files they may read |
 /// | `child` | a child process | writes files with DuckDB |

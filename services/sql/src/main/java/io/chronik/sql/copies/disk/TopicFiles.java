@@ -65,7 +65,7 @@ public final class TopicFiles {
         for (Path entry : list(directory)) {
             String name = entry.getFileName().toString();
             if (name.matches("0|[1-9]\\d{0,8}") && Files.isDirectory(entry)) opened.load(Integer.parseInt(name));
-            else if (!name.equals(NAME_FILE)) Utils.delete(entry.toFile());
+            else if (!name.equals(NAME_FILE) && !name.equals(CacheStarts.FILE)) Utils.delete(entry.toFile());
         }
         return opened;
     }
@@ -90,6 +90,10 @@ public final class TopicFiles {
     /// Sorted, and without overlaps.
     public List<CopyFile> of(int partition) {
         return files.getOrDefault(partition, List.of());
+    }
+
+    public List<Integer> partitions() {
+        return List.copyOf(files.keySet());
     }
 
     public List<CopyFile> all() {

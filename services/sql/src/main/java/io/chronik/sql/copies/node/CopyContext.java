@@ -17,6 +17,7 @@ record CopyContext(
         LongSupplier clockMs,
         long settleMs,
         long maxFileBytes,
+        CopyCache cache,
         Counters counters) {
     record Counters(LongAdder writtenBytes, LongAdder failures, LongAdder damagedFiles) {
         Counters() {

@@ -46,7 +46,11 @@ final class CopyReports {
         var bytes = families.gauge("chronik_sql_parquet_bytes", "The size of those files.", "topic");
         var lag = families.gauge(
                 "chronik_sql_parquet_lag_offsets",
-                "Committed offsets that are not in an up-to-date local copy.",
+                "Committed offsets that are neither in an up-to-date local copy nor evicted.",
+                "topic");
+        var evicted = families.gauge(
+                "chronik_sql_parquet_evicted_offsets",
+                "Committed offsets for which this node's cache of Parquet copies has no room.",
                 "topic");
         var uploadLag = families.gauge(
                 "chronik_sql_parquet_upload_lag_offsets",
@@ -62,6 +66,7 @@ final class CopyReports {
             files.add(status.files(), status.topic());
             bytes.add(status.bytes(), status.topic());
             lag.add(status.lagOffsets(), status.topic());
+            evicted.add(status.evictedOffsets(), status.topic());
             uploadLag.add(status.uploadLagOffsets(), status.topic());
         }
         CopyContext.Counters counters = copies.get().counters();

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// Runs the copiers of all topics on one thread, and deletes the copies of topics that no longer want them. The thread
 /// exists only while there is such work. Thread-safe.
 final class NodeCopies implements AutoCloseable {
+    private static final String CACHE_BYTES = "chronik.sql.parquet.cache.bytes";
+    private static final int DEFAULT_CACHE_PERCENT = 10;
     private static final long MAX_FILE_BYTES = 128 << 20;
     /// In multiples of the settling time. The child outlasts the shortest interval between two small files.
     private static final int CHILD_IDLE = 6;
@@ -71,6 +73,7 @@ final class NodeCopies implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.longNumber("chronik.sql.parquet.settle.ms"),
                 MAX_FILE_BYTES,
+                new CopyCache(cacheBytes(settings, serving.config().storage().directory())),
                 new CopyContext.Counters());
         Runnable count = context.counters().failures()::increment;
         rounds = new Failures<>(topic -> "keep the Parquet copies of " + topic, context.clockMs(), count);
@@ -105,7 +108,7 @@ final class NodeCopies implements AutoCloseable {
         long lag = logs.values().stream()
                 .mapToLong(log -> CopyPlanner.lag(List.of(), log))
                 .sum();
-        return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of());
+        return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
     }
 
     /// As of each topic's last round.
@@ -141,10 +144,14 @@ final class NodeCopies implements AutoCloseable {
                             .map(TopicImage::name)
                             .toList();
                     leftovers = leftovers(image);
+                    // The files of all topics count towards the limit before any topic writes more.
+                    for (String name : names)
+                        rounds.attempt(name, () -> open(name).isPresent());
                 }
                 leftovers.removeIf(directory -> deletions.attempt(directory, () -> delete(directory)));
                 boolean hasChanged = false;
                 for (String name : names) hasChanged |= rounds.attempt(name, () -> round(name));
+                if (!hasChanged) context.cache().onIdle();
                 writer.closeIfIdle(names.isEmpty() ? 0 : CHILD_IDLE * context.settleMs());
                 if (!hasChanged && !pause(names.isEmpty() && leftovers.isEmpty())) return;
             }
@@ -169,16 +176,22 @@ final class NodeCopies implements AutoCloseable {
     }
 
     private boolean round(String name) throws IOException {
+        Optional<SourceTopic> topic = open(name);
+        if (topic.isEmpty()) return false;
+        Uuid id = topic.get().id();
+        return copier(id)
+                .orElseThrow()
+                .round(topic.get(), () -> !Thread.currentThread().isInterrupted() && isWanted(id));
+    }
+
+    /// Gives the topic a copier if it has none. Empty if the topic wants no copies.
+    private Optional<SourceTopic> open(String name) throws IOException {
         Optional<TopicImage> found = cluster.metadata().image().topic(name);
-        if (found.isEmpty() || !isWanted(found.get().id())) return false;
+        if (found.isEmpty() || !isWanted(found.get().id())) return Optional.empty();
         processes.claimDirectory();
         SourceTopic topic = source(found.get());
-        TopicCopier copier = copiers.get(topic.id());
-        if (copier == null) {
-            copier = new TopicCopier(context, sqlDirectory, topic);
-            copiers.put(topic.id(), copier);
-        }
-        return copier.round(topic, () -> !Thread.currentThread().isInterrupted() && isWanted(topic.id()));
+        if (!copiers.containsKey(topic.id())) copiers.put(topic.id(), new TopicCopier(context, sqlDirectory, topic));
+        return Optional.of(topic);
     }
 
     private boolean isWanted(Uuid topicId) {
@@ -195,6 +208,7 @@ final class NodeCopies implements AutoCloseable {
         Set<Path> found = new TreeSet<>();
         for (Uuid id : copiers.keySet()) found.add(TopicFiles.directory(sqlDirectory, id));
         copiers.keySet().retainAll(wanted);
+        context.cache().retain(wanted);
         rounds.clear();
         deletions.clear();
         File[] existing = TopicFiles.root(sqlDirectory).toFile().listFiles();
@@ -215,6 +229,12 @@ final class NodeCopies implements AutoCloseable {
         }
         Utils.delete(directory.toFile());
         return true;
+    }
+
+    private static long cacheBytes(NodeSettings settings, Path dataDirectory) {
+        return settings.text(CACHE_BYTES).isPresent()
+                ? settings.longNumber(CACHE_BYTES)
+                : dataDirectory.toFile().getTotalSpace() / 100 * DEFAULT_CACHE_PERCENT;
     }
 
     private static SourceTopic source(TopicImage topic) {

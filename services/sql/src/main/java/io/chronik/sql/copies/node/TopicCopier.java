@@ -6,8 +6,10 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.sql.copies.bucket.BucketLayout;
 import io.chronik.sql.copies.bucket.TopicObjects;
 import io.chronik.sql.copies.child.WrittenFile;
+import io.chronik.sql.copies.disk.CacheStarts;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.BucketPlanner;
+import io.chronik.sql.copies.plan.CachePlanner;
 import io.chronik.sql.copies.plan.CopyFile;
 import io.chronik.sql.copies.plan.CopyPlanner;
 import io.chronik.sql.copies.plan.LayoutRefresh;
@@ -24,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,12 +40,14 @@ final class TopicCopier {
 
     private final CopyContext context;
     private final TopicFiles files;
+    private final CacheStarts starts;
     private final FileChecks checks;
     private final Optional<TopicObjects> objects;
     private final Failures<Integer> writes;
     private final Failures<Integer> uploads;
     private final Map<Integer, TailSchedule> schedules = new HashMap<>();
     private final LayoutRefresh refresh = new LayoutRefresh();
+    private final LayoutRefresh evictedRefresh = new LayoutRefresh();
     private final AtomicBoolean doubtsColumns = new AtomicBoolean();
     private volatile SourceTopic topic;
     private volatile Map<Integer, LeaderLog> lastLogs = Map.of();
@@ -57,13 +62,15 @@ final class TopicCopier {
         this.topic = topic;
         fileBytes = context.maxFileBytes();
         CopyContext.Counters counters = context.counters();
-        files = TopicFiles.open(
-                TopicFiles.directory(sqlDirectory, topic.id()), topic.name(), counters.damagedFiles()::increment);
+        Path directory = TopicFiles.directory(sqlDirectory, topic.id());
+        files = TopicFiles.open(directory, topic.name(), counters.damagedFiles()::increment);
+        starts = new CacheStarts(directory, context.cache().limitBytes());
         checks = new FileChecks(files, context.clockMs(), CHECK_INTERVAL * context.settleMs());
         objects = context.store().map(store -> new TopicObjects(store, new BucketLayout(topic.name(), topic.id())));
         String copies = " the Parquet copies of " + topic.name() + "-";
         writes = new Failures<>(index -> "write" + copies + index, context.clockMs(), counters.failures()::increment);
         uploads = new Failures<>(index -> "upload" + copies + index, context.clockMs(), counters.failures()::increment);
+        context.cache().add(topic.id(), files, starts, this::lastStableOffset);
     }
 
     /// Writes and uploads at most one file for each partition, and returns whether anything has changed.
@@ -73,9 +80,14 @@ final class TopicCopier {
         topic = current;
         Map<Integer, LeaderLog> logs = context.leadership().logs(current.id(), current.partitions());
         lastLogs = logs;
-        for (LeaderLog log : logs.values()) files.deleteIf(log.partition(), file -> !log.matches(file));
+        for (LeaderLog log : logs.values()) {
+            files.deleteIf(log.partition(), file -> !log.matches(file));
+            boolean wasTruncated = starts.of(log.partition()) > log.highWatermark();
+            if (wasTruncated) starts.forget(log.partition());
+        }
         checks.scrub(current.partitions());
         refresh.update(files.all(), context.nowMs());
+        objects.ifPresent(bucket -> evictedRefresh.update(evictedObjects(bucket), context.nowMs()));
         boolean hasChanged = false;
         for (LeaderLog log : logs.values()) {
             if (!isWanted.getAsBoolean()) break;
@@ -85,6 +97,7 @@ final class TopicCopier {
             else uploads.forget(log.partition());
         }
         files.deleteUnfinished();
+        starts.saveIfChanged();
         return hasChanged;
     }
 
@@ -117,29 +130,36 @@ final class TopicCopier {
     CopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
         long lag = 0;
         long bucketLag = 0;
+        long evictedOffsets = 0;
         boolean isSettled = logs.size() == partitionCount && !doubtsColumns.get();
         for (LeaderLog log : logs.values()) {
-            List<CopyFile> current = matching(log).stream()
-                    .filter(file -> layout.orElse(file.layout()) == file.layout())
-                    .toList();
-            lag += CopyPlanner.lag(current, log);
-            isSettled &= CopyPlanner.next(current, log, log.stableOffset(), fileBytes / 2, _ -> false)
+            List<CopyFile> matching = matching(log);
+            List<CopyFile> current =
+                    matching.stream().filter(this::hasCurrentLayout).toList();
+            OffsetRange cached = cachedUpTo(log.partition(), log.stableOffset());
+            long evicted = CopyPlanner.lag(matching, log) - CopyPlanner.lag(matching, log, cached.start());
+            evictedOffsets += evicted;
+            lag += CopyPlanner.lag(current, log) - evicted;
+            isSettled &= CopyPlanner.next(current, log, cached, localFileBytes() / 2, _ -> false)
                             .isEmpty()
                     && current.size() == files.of(log.partition()).size();
             if (objects.isEmpty() || !isLeader(log)) continue;
             List<CopyFile> known = objects.get().known(log);
             bucketLag += BucketPlanner.lag(known, log);
-            isSettled &= BucketPlanner.next(known, current, log, layout).isEmpty();
+            isSettled &= BucketPlanner.next(
+                            known, current, log, layout, evicted(log, object -> !hasCurrentLayout(object)))
+                    .isEmpty();
         }
         List<CopyFile> all = files.all();
         return new CopyStatus(
                 topic.name(),
                 isSettled,
                 all.size(),
-                all.stream().mapToLong(CopyFile::sizeBytes).sum(),
+                CachePlanner.sizeBytes(all),
                 lag,
                 bucketLag,
-                problems(0));
+                problems(0),
+                evictedOffsets);
     }
 
     /// What has been failing for at least `minMs`.
@@ -155,8 +175,9 @@ final class TopicCopier {
         long dueOffset = schedules
                 .computeIfAbsent(partition, _ -> new TailSchedule(context.settleMs()))
                 .dueOffset(log, nowMs);
-        Optional<CopyPlanner.Write> next =
-                CopyPlanner.next(files.of(partition), log, dueOffset, fileBytes / 2, refresh::isOutdated);
+        if (context.cache().limitBytes() == 0) starts.raise(partition, dueOffset);
+        Optional<CopyPlanner.Write> next = CopyPlanner.next(
+                files.of(partition), log, cachedUpTo(partition, dueOffset), localFileBytes() / 2, refresh::isOutdated);
         if (next.isEmpty()) {
             if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
             nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
@@ -164,42 +185,50 @@ final class TopicCopier {
             return true;
         }
         OffsetRange range = next.get().range();
-        WrittenFile written = write(range, next.get().mayEndEarly() ? fileBytes : Long.MAX_VALUE, files.unfinished());
+        WrittenFile written =
+                write(range, next.get().mayEndEarly() ? localFileBytes() : Long.MAX_VALUE, files.unfinished());
         CopyFile file = written.describe(range.start(), log.originAt(range.start()));
         if (isStillValid(file, log)) files.publish(partition, file, written.contents(), context.nowMs());
+        context.cache().trim();
         return true;
     }
 
     private boolean uploadNext(TopicObjects bucket, LeaderLog log) throws IOException {
         List<CopyFile> stored = bucket.list(log, context.nowMs());
-        Optional<BucketPlanner.Step> next = BucketPlanner.next(stored, matching(log), log, layout);
+        Optional<BucketPlanner.Step> next =
+                BucketPlanner.next(stored, matching(log), log, layout, evicted(log, evictedRefresh::isOutdated));
         if (next.isEmpty() || !isLeader(log)) return false;
         switch (next.get()) {
             case BucketPlanner.Delete(List<CopyFile> wrong) -> bucket.delete(log.partition(), wrong);
-            case BucketPlanner.Upload upload -> upload(bucket, log, upload);
+            case BucketPlanner.Upload upload -> upload(bucket, log, upload.range());
+            case BucketPlanner.Copy(CopyPlanner.Write write) -> copy(bucket, log, write);
         }
         return true;
     }
 
-    private void upload(TopicObjects bucket, LeaderLog log, BucketPlanner.Upload upload) throws IOException {
-        OffsetRange range = upload.range();
+    private void upload(TopicObjects bucket, LeaderLog log, OffsetRange range) throws IOException {
         int partition = log.partition();
         Optional<CopyFile> local = matching(log).stream()
                 .filter(each -> each.start() == range.start() && each.end() == range.end())
                 .findFirst();
-        CopyFile file;
-        Path path;
-        if (local.isPresent()) {
-            file = local.get();
-            path = files.path(partition, file);
-            if (checks.intact(Map.of(partition, List.of(file))).isEmpty()) return;
-        } else {
-            path = files.unfinished();
-            file = write(range, Long.MAX_VALUE, path).describe(range.start(), log.originAt(range.start()));
-            if (!isStillValid(file, log)) return;
-        }
+        if (local.isEmpty()) copy(bucket, log, new CopyPlanner.Write(range, false));
+        else if (!checks.intact(Map.of(partition, List.of(local.get()))).isEmpty())
+            replace(bucket, log, local.get(), files.path(partition, local.get()));
+    }
+
+    /// Writes a file only for the object store.
+    private void copy(TopicObjects bucket, LeaderLog log, CopyPlanner.Write write) throws IOException {
+        long start = write.range().start();
+        Path path = files.unfinished();
+        CopyFile file = write(write.range(), write.mayEndEarly() ? fileBytes : Long.MAX_VALUE, path)
+                .describe(start, log.originAt(start));
+        if (isStillValid(file, log)) replace(bucket, log, file, path);
+    }
+
+    private void replace(TopicObjects bucket, LeaderLog log, CopyFile file, Path path) {
+        int partition = log.partition();
         if (!isLeader(log)) return;
-        bucket.delete(partition, upload.replaced());
+        bucket.delete(partition, BucketPlanner.overlapping(bucket.known(log), file.start(), file.end()));
         bucket.put(partition, file, path);
         // The next leader may have listed the objects already, and would upload these offsets again.
         if (!isLeader(log)) bucket.delete(partition, List.of(file));
@@ -216,6 +245,7 @@ final class TopicCopier {
         }
         context.counters().writtenBytes().add(written.sizeBytes());
         refresh.onLayout(written.layout());
+        evictedRefresh.onLayout(written.layout());
         layout = refresh.layout();
         doubtsColumns.set(false);
         return written;
@@ -229,6 +259,33 @@ final class TopicCopier {
         if (file.start() >= file.end()) throw new Failure("no batch was read at offset " + file.start());
         if (after == null) throw new Failure("its leader does not respond");
         return after.leaderEpoch() == before.leaderEpoch() && after.matches(file);
+    }
+
+    private OffsetRange cachedUpTo(int partition, long end) {
+        return new OffsetRange(partition, starts.of(partition), end);
+    }
+
+    private BucketPlanner.Evicted evicted(LeaderLog log, Predicate<CopyFile> isOutdated) {
+        return new BucketPlanner.Evicted(starts.of(log.partition()), fileBytes / 2, isOutdated);
+    }
+
+    private List<CopyFile> evictedObjects(TopicObjects bucket) {
+        return lastLogs.values().stream()
+                .flatMap(log -> BucketPlanner.overlapping(bucket.known(log), 0, starts.of(log.partition())).stream())
+                .toList();
+    }
+
+    private long lastStableOffset(int partition) {
+        LeaderLog log = lastLogs.get(partition);
+        return log == null ? 0 : log.stableOffset();
+    }
+
+    private long localFileBytes() {
+        return Math.min(fileBytes, context.cache().maxFileBytes());
+    }
+
+    private boolean hasCurrentLayout(CopyFile file) {
+        return layout.orElse(file.layout()) == file.layout();
     }
 
     private List<CopyFile> matching(LeaderLog log) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Decides which local file of a partition to write next. Files are always sorted by offset, and do not overlap.
+/// Decides which file of a partition to write next. Files are always sorted by offset, and do not overlap.
 public final class CopyPlanner {
     static final int MIN_MERGED_FILES = 4;
     private static final long MAX_MERGED_RECORDS = 1 << 20;
@@ -19,11 +19,11 @@ public final class CopyPlanner {
     private CopyPlanner() {}
 
     /// @param files those that match the log
-    /// @param dueOffset the offset up to which the partition should be copied now
+    /// @param due the offsets that should be copied now if no file has them
     /// @param maxMergedBytes of the log
-    /// @param isOutdated whether a file should be written again for its columns
+    /// @param isOutdated whether a file should be written again
     public static Optional<Write> next(
-            List<CopyFile> files, LeaderLog log, long dueOffset, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
+            List<CopyFile> files, LeaderLog log, OffsetRange due, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
         // Queries skip the deleted records, but they must also leave the disk.
         if (!files.isEmpty()
                 && files.getFirst().start() < log.startOffset()
@@ -31,11 +31,14 @@ public final class CopyPlanner {
             return Optional.of(
                     replacing(log, log.startOffset(), files.getFirst().end()));
         return merge(files, log, maxMergedBytes)
-                .or(() ->
-                        gaps(files, log.partition(), log.startOffset(), Math.min(dueOffset, log.stableOffset()))
-                                .stream()
-                                .findFirst()
-                                .map(gap -> new Write(gap, true)))
+                .or(() -> gaps(
+                                files,
+                                log.partition(),
+                                Math.max(due.start(), log.startOffset()),
+                                Math.min(due.end(), log.stableOffset()))
+                        .stream()
+                        .findFirst()
+                        .map(gap -> new Write(gap, true)))
                 .or(() -> files.stream()
                         .filter(file -> file.end() <= log.stableOffset() && isOutdated.test(file))
                         .findFirst()
@@ -44,7 +47,12 @@ public final class CopyPlanner {
 
     /// The committed offsets that no file covers.
     public static long lag(List<CopyFile> files, LeaderLog log) {
-        return gaps(files, log.partition(), log.startOffset(), log.stableOffset()).stream()
+        return lag(files, log, 0);
+    }
+
+    /// The committed offsets from `start` on that no file covers.
+    public static long lag(List<CopyFile> files, LeaderLog log, long start) {
+        return gaps(files, log.partition(), Math.max(start, log.startOffset()), log.stableOffset()).stream()
                 .mapToLong(gap -> gap.end() - gap.start())
                 .sum();
     }

@@ -96,6 +96,7 @@ class CopiedTablesTest {
                         () -> nowMs,
                         10,
                         maxFileBytes,
+                        new CopyCache(Long.MAX_VALUE),
                         new CopyContext.Counters()),
                 directory,
                 topic);

@@ -58,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopiesClusterTest {
     private static final int NODES = Integer.getInteger("test.nodes", 3);
+    private static final long CACHE_BYTES = 400_000;
 
     private Path directory;
     private TestCluster cluster;
@@ -72,6 +73,7 @@ class CopiesClusterTest {
                 NODES,
                 "chronik.http.listener=127.0.0.1:{port}",
                 "chronik.sql.parquet.settle.ms=300",
+                "chronik.sql.parquet.cache.bytes=" + CACHE_BYTES,
                 "chronik.storage.url="
                         + Files.createDirectory(directory.resolve("bucket")).toUri(),
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -183,13 +185,44 @@ class CopiesClusterTest {
         assertNoCopiesRemain();
     }
 
-    /// Waits until the copies have caught up, and compares them with what a consumer gets.
-    private Answer assertCopied(String topic) throws Exception {
-        List<String> expected = consumed(topic);
+    @Test
+    void queriesAndTheBucketHaveAllOfATopicThatIsLargerThanTheCache() throws Exception {
+        // Given
+        cluster.createTopic("clicks", 2, Map.of());
+        produce("clicks", 0, 200_000);
+
+        // When
+        set("clicks", ParquetCopies.ENABLE, "true");
+        awaitCaughtUp("clicks");
+        produce("clicks", 200_000, 100);
+        await(cluster.admin()
+                .deleteRecords(Map.of(new TopicPartition("clicks", 0), RecordsToDelete.beforeOffset(10)))
+                .all());
+        awaitCaughtUp("clicks");
+
+        // Then
+        Answer answer = query("clicks");
+        assertThat(answer.rows()).isEqualTo(consumed("clicks")).isEqualTo(inBucket("clicks"));
+        assertThat(answer.stats().parquetRecords()).isBetween(1L, 150_000L);
+        assertThat(files("node-1/sql/copies").stream()
+                        .mapToLong(file -> file.toFile().length())
+                        .sum())
+                .isLessThanOrEqualTo(CACHE_BYTES);
+        await(cluster.admin().deleteTopics(List.of("clicks")).all());
+        assertNoCopiesRemain();
+    }
+
+    private void awaitCaughtUp(String topic) {
         for (int id = 1; id <= NODES; id++) {
             int node = id;
             eventually(() -> assertThat(get(node, "/v1/sql/copies")).contains("\"" + topic + "\",\"caughtUp\":true"));
         }
+    }
+
+    /// Waits until the copies have caught up, and compares them with what a consumer gets.
+    private Answer assertCopied(String topic) throws Exception {
+        List<String> expected = consumed(topic);
+        awaitCaughtUp(topic);
         Answer answer = query(topic);
         assertThat(answer.rows()).isEqualTo(expected);
         assertThat(answer.stats().parquetRecords()).isEqualTo(expected.size());

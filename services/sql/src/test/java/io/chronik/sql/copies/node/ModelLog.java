@@ -46,8 +46,12 @@ final class ModelLog implements CopyWriter {
     Runnable duringWrite = () -> {};
 
     ModelLog(Random random) {
+        this(random, random.nextInt(2) == 0);
+    }
+
+    ModelLog(Random random, boolean isCompacted) {
         this.random = random;
-        isCompacted = random.nextInt(2) == 0;
+        this.isCompacted = isCompacted;
     }
 
     void append() {

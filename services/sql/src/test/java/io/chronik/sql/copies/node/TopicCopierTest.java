@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
@@ -42,10 +43,12 @@ class TopicCopierTest {
 
     private final MemoryStore store = new MemoryStore();
     private final TopicCopier[] nodes = new TopicCopier[3];
+    private final CopyContext[] contexts = new CopyContext[3];
     private final CopyContext.Counters counters = new CopyContext.Counters();
     private Random random = new Random(0);
     private ModelLog log = new ModelLog(random);
     private long nowMs;
+    private long limitBytes = Long.MAX_VALUE;
 
     static LongStream seeds() {
         return LongStream.range(0, 25L * Integer.getInteger("test.scale", 1));
@@ -54,7 +57,29 @@ class TopicCopierTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void copiesHaveExactlyTheRecordsOfTheLogWhateverHappensToIt(long seed) throws IOException {
-        random = new Random(seed);
+        runRandomHistory(seed);
+
+        for (int node = 0; node < nodes.length; node++)
+            assertThat(linesOnDisk(node)).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theBucketHasAllRecordsWhateverTheCachesEvict(long seed) throws IOException {
+        limitBytes = seed % 5 * 70;
+
+        runRandomHistory(seed);
+
+        for (int node = 0; node < nodes.length; node++) {
+            assertThat(linesOnDisk(node)).isSubsetOf(log.read(0, Long.MAX_VALUE));
+            assertThat(status(node).lagOffsets()).isZero();
+            assertThat(status(node).uploadLagOffsets()).isZero();
+        }
+    }
+
+    private void runRandomHistory(long seed) throws IOException {
+        // All small seeds begin with the same bit, which decides whether the log is compacted.
+        random = new Random(new SplittableRandom(seed).nextLong());
         log = new ModelLog(random);
         startAll();
         log.duringWrite = () -> {
@@ -72,16 +97,104 @@ class TopicCopierTest {
                 default -> round(node);
             }
             assertReadableFilesAreExact(node);
+            assertThat(bytesOnDisk(node)).isLessThanOrEqualTo(limitBytes);
             assertThat(offsetsInBucket()).isSorted().doesNotHaveDuplicates();
         }
 
         log.duringWrite = () -> {};
         store.heal();
         catchUp();
-        List<String> expected = log.read(0, Long.MAX_VALUE);
-        for (int node = 0; node < nodes.length; node++)
-            assertThat(linesOnDisk(node)).isEqualTo(expected);
-        assertThat(linesInBucket()).isEqualTo(expected);
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aFollowerSkipsTheBacklogThatDoesNotFitAlsoAfterARestart() throws IOException {
+        limitBytes = 1_000;
+        append(200);
+        start(1);
+        while (round(1)) nowMs++;
+
+        // The cache is filled twice, and merged each time. The backlog would fill it 15 times.
+        assertThat(counters.writtenBytes().sum()).isLessThan(5 * limitBytes);
+        assertThat(bytesOnDisk(1)).isBetween(limitBytes / 2, limitBytes);
+        assertThat(log.read(0, Long.MAX_VALUE)).endsWith(linesOnDisk(1).toArray(String[]::new));
+        assertThat(status(1).evictedOffsets())
+                .isEqualTo(nodes[1].find(ALL).getFirst().file().start());
+
+        start(1);
+        assertThat(round(1)).isFalse();
+        assertThat(status(1).caughtUp()).isTrue();
+    }
+
+    @Test
+    void aLowerLimitEvictsAtTheStartAndAHigherOneCopiesAgain() throws IOException {
+        append(40);
+        startAll();
+        catchUp();
+
+        limitBytes = 1_000;
+        startAll();
+        assertThat(bytesOnDisk(0)).isLessThanOrEqualTo(limitBytes);
+        catchUp();
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+
+        limitBytes = 10_000;
+        Files.writeString(topicDirectory(1).resolve("cache-starts"), "10000\n0 damaged");
+        startAll();
+        catchUp();
+        assertThat(linesOnDisk(0)).isEqualTo(linesOnDisk(1)).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void topicsShareTheCacheAndOneTakesTheRoomThatAnotherLeaves() throws IOException {
+        // Given
+        limitBytes = 4_000;
+        append(40);
+        startAll();
+        catchUp();
+        SourceTopic refunds = new SourceTopic("refunds", new Uuid(8, 8), 1, false, true);
+        TopicCopier other = new TopicCopier(contexts[1], directory.resolve("node-1"), refunds);
+
+        // When
+        while (other.round(refunds, () -> true)) nowMs++;
+        catchUp();
+
+        // Then
+        assertThat(status(1).evictedOffsets()).isPositive();
+        assertThat(bytesOnDisk(1) + other.status(Map.of(), 1).bytes()).isLessThanOrEqualTo(limitBytes);
+        contexts[1].cache().retain(Set.of(TOPIC.id()));
+        catchUp();
+        assertThat(linesOnDisk(1)).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void objectsWithoutLocalFilesAreMergedAndGetNewColumns() throws IOException {
+        limitBytes = 0;
+        startAll();
+        for (int i = 0; i < 100; i++) {
+            if (i == 99) log.layout = 0xabcdef;
+            append(1);
+            while (round(0)) nowMs++;
+        }
+        catchUp();
+
+        assertThat(topicDirectory(0).resolve("0")).doesNotExist();
+        assertThat(store.objects().keySet()).hasSizeLessThan(12).allMatch(key -> key.contains("-abcdef-"));
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void objectsWithoutLocalFilesFollowCompaction() throws IOException {
+        limitBytes = 0;
+        log = new ModelLog(random, true);
+        append(40);
+        startAll();
+        catchUp();
+
+        log.compact();
+        catchUp();
+
+        assertThat(linesInBucket()).hasSize(6).isEqualTo(log.read(0, Long.MAX_VALUE));
     }
 
     @Test
@@ -152,6 +265,11 @@ class TopicCopierTest {
         assertThat(nodes[0].problems(0)).isEmpty();
     }
 
+    private void append(int batches) {
+        for (int i = 0; i < batches; i++) log.append();
+        log.roll();
+    }
+
     private void changeLog() {
         switch (random.nextInt(14)) {
             case 0 -> log.truncate();
@@ -205,7 +323,9 @@ class TopicCopierTest {
     }
 
     private boolean round(int node) throws IOException {
-        return nodes[node].round(TOPIC, () -> true);
+        boolean hasChanged = nodes[node].round(TOPIC, () -> true);
+        if (!hasChanged) contexts[node].cache().onIdle();
+        return hasChanged;
     }
 
     private void startAll() throws IOException {
@@ -224,9 +344,16 @@ class TopicCopierTest {
                 return log.leader == node && state.leaderEpoch() == log.state().leaderEpoch();
             }
         };
-        var context = new CopyContext(
-                leadership, log, Optional.of(() -> Optional.of(store)), () -> nowMs, SETTLE_MS, 25, counters);
-        nodes[node] = new TopicCopier(context, directory.resolve("node-" + node), TOPIC);
+        contexts[node] = new CopyContext(
+                leadership,
+                log,
+                Optional.of(() -> Optional.of(store)),
+                () -> nowMs,
+                SETTLE_MS,
+                25,
+                new CopyCache(limitBytes),
+                counters);
+        nodes[node] = new TopicCopier(contexts[node], directory.resolve("node-" + node), TOPIC);
     }
 
     private Path topicDirectory(int node) {
@@ -240,6 +367,12 @@ class TopicCopierTest {
                         .filter(file -> file.toString().endsWith(suffix))
                         .toList()
                 : List.of();
+    }
+
+    private long bytesOnDisk(int node) throws IOException {
+        return filesOnDisk(node, ".parquet").stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     private List<String> linesOnDisk(int node) throws IOException {

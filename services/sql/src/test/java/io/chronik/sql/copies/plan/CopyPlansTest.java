@@ -60,6 +60,38 @@ class CopyPlansTest {
         }
     }
 
+    @Test
+    void theLargestPartitionLosesItsOldestFilesAndSkipsItsBacklog() {
+        var partitions = List.of(
+                new CachePlanner.Cached<>("small", List.of(sized(0, 100)), 10),
+                new CachePlanner.Cached<>("large", List.of(sized(0, 200), sized(10, 200)), 20),
+                new CachePlanner.Cached<>("behind", List.of(sized(0, 150), sized(10, 150)), 1_000));
+
+        assertThat(new CachePlanner(800).evict(partitions)).isEmpty();
+        assertThat(new CachePlanner(450).evict(partitions))
+                .containsExactly(
+                        new CachePlanner.Eviction<>("large", sized(0, 200), 10),
+                        new CachePlanner.Eviction<>("behind", sized(0, 150), 980));
+        assertThat(new CachePlanner(0).evict(partitions)).hasSize(5);
+    }
+
+    @Test
+    void roomIsRefilledOnceUnlessAnEvictionHasMadeIt() {
+        CachePlanner planner = new CachePlanner(1_000);
+        assertThat(planner.shouldRefill(900)).isFalse();
+        assertThat(planner.evict(List.of(new CachePlanner.Cached<>("one", List.of(sized(0, 900), sized(10, 400)), 20))))
+                .hasSize(1);
+
+        assertThat(planner.shouldRefill(400)).isFalse();
+        assertThat(planner.shouldRefill(150)).isFalse();
+        assertThat(planner.shouldRefill(149)).isTrue();
+        assertThat(planner.shouldRefill(149)).isFalse();
+    }
+
+    private static CopyFile sized(long start, long sizeBytes) {
+        return new CopyFile(start, start + 10, new Origin(0, 0, 0), 0, 10, 0, sizeBytes, 0);
+    }
+
     private static CopyFile file(long layout) {
         return new CopyFile(5, 9, new Origin(11, 2, 0), layout, 4, 900, 800, -2);
     }
