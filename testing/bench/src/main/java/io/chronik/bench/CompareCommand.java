@@ -93,7 +93,7 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--query-records",
-            description = "The records of the sql-* and search-* cases (default: ${DEFAULT-VALUE}).")
+            description = "The records of the sql-*, search-* and iceberg-* cases (default: ${DEFAULT-VALUE}).")
     private int queryRecords = Queries.FULL_RECORDS;
 
     @Option(names = "--work-dir", description = "Where the brokers write.")

@@ -39,6 +39,12 @@ public final class Directories {
         return sum[0];
     }
 
+    public static int fileCount(Path directory) {
+        int[] count = {0};
+        visit(directory, (_, _) -> count[0]++);
+        return count[0];
+    }
+
     /// The page cache no longer has what is in its files, as far as that is on disk.
     static void forgetPages(Path directory) {
         Disk disk = new FileDisk();

@@ -1,17 +1,20 @@
 package io.chronik.bench.cases;
 
 import io.chronik.bench.broker.BrokerCluster;
+import io.chronik.bench.broker.Directories;
 import io.chronik.bench.load.HttpCalls;
 import io.chronik.bench.load.Measured;
+import io.chronik.bench.query.IcebergMeasurement;
 import io.chronik.bench.query.QueriedNode;
 import io.chronik.bench.query.SearchMeasurement;
 import io.chronik.bench.query.SqlMeasurement;
 import io.chronik.bench.query.VectorMeasurement;
 import io.chronik.net.transport.ReservedPort;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// SQL and search on one node with its default settings.
+/// SQL, search and Iceberg tables on one node with its default settings.
 ///
 /// @param records the size of the topics; the one with vectors has a hundredth of it
 public record Queries(int records) {
@@ -20,9 +23,18 @@ public record Queries(int records) {
     public static final String SQL = "sql-group-by";
     public static final String TEXT = "search-text";
     public static final String VECTORS = "search-vectors";
+    public static final String ICEBERG_WRITE = "iceberg-write";
+    public static final String ICEBERG_MEMORY = "iceberg-memory";
+    public static final String ICEBERG_DELAY = "iceberg-delay";
+    public static final String ICEBERG_PRODUCERS = "iceberg-producers";
+    public static final String ICEBERG_COMMITS = "iceberg-commits";
 
     private interface Measurement {
         Measured on(QueriedNode node, double startSeconds) throws Exception;
+    }
+
+    private interface IcebergPart {
+        Measured of(IcebergMeasurement measurement) throws Exception;
     }
 
     void addTo(List<Case> cases, List<String> brokers) {
@@ -32,6 +44,27 @@ public record Queries(int records) {
                 new Case.Lifecycle(TEXT, brokers, 1, onNode((node, _) -> new SearchMeasurement(node, records).run())));
         cases.add(new Case.Lifecycle(
                 VECTORS, brokers, 1, onNode((node, _) -> new VectorMeasurement(node, records / 100).run())));
+        cases.add(new Case.Lifecycle(ICEBERG_WRITE, brokers, 1, withStore(IcebergMeasurement::write)));
+        cases.add(new Case.Lifecycle(ICEBERG_MEMORY, brokers, 1, withStore(IcebergMeasurement::memory)));
+        cases.add(new Case.Lifecycle(ICEBERG_DELAY, brokers, 1, withStore(IcebergMeasurement::delay)));
+        cases.add(new Case.Lifecycle(ICEBERG_PRODUCERS, brokers, 1, withStore(IcebergMeasurement::producers)));
+        cases.add(new Case.Lifecycle(ICEBERG_COMMITS, brokers, 1, withStore(IcebergMeasurement::commits)));
+    }
+
+    private Case.LifecycleRun withStore(IcebergPart part) {
+        return (recipe, work) -> {
+            Path store = work.resolve("iceberg-store");
+            Directories.delete(store);
+            try {
+                return onNode((node, _) -> part.of(new IcebergMeasurement(node, records)))
+                        .of(
+                                recipe.with(Map.of(
+                                        "chronik.storage.url", store.toUri().toString())),
+                                work);
+            } finally {
+                Directories.delete(store);
+            }
+        };
     }
 
     private static Case.LifecycleRun onNode(Measurement measurement) {

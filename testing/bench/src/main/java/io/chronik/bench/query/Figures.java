@@ -18,6 +18,16 @@ public final class Figures {
     public static final String RECALL = "recallAt10";
     public static final String PRODUCER_RATE = "producerRateRatio";
     public static final String PRODUCER_P99 = "producerP99Ratio";
+    public static final String BACKLOG_P99 = "producerBesideBacklogP99Ratio";
+    public static final String WRITE_RATIO = "writeRateRatio";
+    public static final String CHILD_MEMORY_RATIO = "tenfoldChildMemoryRatio";
+    public static final String SHORT_DELAY_SECONDS = "shortIntervalDelaySeconds";
+    public static final String DEFAULT_DELAY_SECONDS = "defaultIntervalDelaySeconds";
+    public static final String DATA_FILES = "dataFiles";
+    public static final String OBJECTS = "objects";
+    public static final String OBJECTS_RATIO = "objectsRatio";
+    public static final String METADATA_MB = "metadataMb";
+    public static final String METADATA_RATIO = "metadataRatio";
 
     private Figures() {}
 }

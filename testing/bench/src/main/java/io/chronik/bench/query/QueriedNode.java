@@ -26,12 +26,13 @@ public final class QueriedNode implements AutoCloseable {
 
     private static final int FIXED_RATE = 10_000;
     private static final double FIXED_RATE_SECONDS = 4;
+    private static final double IDLE_CPU_SECONDS = 0.05;
 
     final Topics topics;
     final Path work;
+    final HttpCalls http;
 
     private final Target target;
-    private final HttpCalls http;
     private final KafkaProducer<String, String> producer;
 
     record Answer(List<List<String>> rows, long bytesRead, long recordsRead, long parquetRecords) {}
@@ -119,12 +120,41 @@ public final class QueriedNode implements AutoCloseable {
         }
     }
 
+    Measured produceAtFixedRate(String topic, byte[] value) {
+        return new JavaProducer(target, topic, value, 16 << 10, 5).atRate(FIXED_RATE, 1, FIXED_RATE_SECONDS);
+    }
+
+    ProcessHandle process() {
+        return ProcessHandle.of(target.pids().getFirst()).orElseThrow();
+    }
+
+    /// Waits until background work, such as a merge, no longer takes from what is measured next.
+    void awaitIdleChildren() {
+        double[] lastSeconds = {-1};
+        Timing.await(() -> {
+            double before = lastSeconds[0];
+            lastSeconds[0] = process()
+                    .children()
+                    .flatMap(child -> child.info().totalCpuDuration().stream())
+                    .mapToDouble(cpu -> cpu.toMillis() / 1e3)
+                    .sum();
+            return lastSeconds[0] - before < IDLE_CPU_SECONDS;
+        });
+    }
+
     /// The node's children that run queries.
     List<ProcessHandle> sqlChildren() {
-        return ProcessHandle.of(target.pids().getFirst())
-                .orElseThrow()
+        return children("SqlChild");
+    }
+
+    List<ProcessHandle> icebergChildren() {
+        return children("io.chronik.sql.iceberg.");
+    }
+
+    private List<ProcessHandle> children(String mainClass) {
+        return process()
                 .children()
-                .filter(child -> ProcessFigures.commandLine(child.pid()).contains("SqlChild"))
+                .filter(child -> ProcessFigures.commandLine(child.pid()).contains(mainClass))
                 .toList();
     }
 

@@ -31,10 +31,14 @@ final class Timing {
 
     /// Asks four times a second, so that asking takes little from what is measured.
     static void await(BooleanSupplier condition) {
+        await(Duration.ofMillis(250), condition);
+    }
+
+    static void await(Duration pause, BooleanSupplier condition) {
         long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) throw new IllegalStateException("not done after " + PATIENCE);
-            LockSupport.parkNanos(250_000_000);
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

@@ -8,7 +8,7 @@ import io.chronik.bench.load.Metric;
 import io.chronik.bench.query.Figures;
 import java.util.List;
 
-/// The targets for SQL and search.
+/// The targets for SQL, search and Iceberg tables.
 final class QueryTargets {
     private static final Goal TOLD = new Goal.Told();
     private static final Goal FULL_SIZE = atLeast(Queries.FULL_RECORDS / 1e6);
@@ -38,6 +38,31 @@ final class QueryTargets {
         Group vectors = new Group(rows, "vector search: ", Queries.VECTORS);
         vectors.add("recall@10 against exact search", Figures.RECALL, atLeast(0.95));
         vectors.add("p95 of a search, ms", Figures.SEARCH_P95_MS, TOLD);
+        addIcebergTo(rows);
+    }
+
+    private static void addIcebergTo(List<TargetRow> rows) {
+        String prefix = "Iceberg: ";
+        Group write = new Group(rows, prefix, Queries.ICEBERG_WRITE);
+        write.add("million records", Figures.MILLIONS, FULL_SIZE);
+        write.add("records written per second", Metric.RECORDS_PER_SECOND, TOLD);
+        write.add("that rate against DuckDB converting a JSON file", Figures.WRITE_RATIO, atLeast(0.5));
+        Group memory = new Group(rows, prefix, Queries.ICEBERG_MEMORY);
+        memory.add("peak memory of the node and its child, MB", Metric.RESIDENT_MB, TOLD);
+        memory.add("that memory against a tenth of the records", Figures.MEMORY_RATIO, atMost(1.2));
+        memory.add("the same for the child alone", Figures.CHILD_MEMORY_RATIO, TOLD);
+        Group delay = new Group(rows, prefix, Queries.ICEBERG_DELAY);
+        delay.add("seconds until a record is readable, interval 1 s", Figures.SHORT_DELAY_SECONDS, atMost(11));
+        delay.add("the same with the default of 60 s", Figures.DEFAULT_DELAY_SECONDS, atMost(70));
+        Group producers = new Group(rows, prefix, Queries.ICEBERG_PRODUCERS);
+        producers.add("a producer's p99 with a table, against none", Figures.PRODUCER_P99, atMost(2));
+        producers.add("the same while another table catches up", Figures.BACKLOG_P99, atMost(2));
+        Group commits = new Group(rows, prefix, Queries.ICEBERG_COMMITS);
+        commits.add("data files of a snapshot after 1,000 commits", Figures.DATA_FILES, atMost(50));
+        commits.add("objects in the store", Figures.OBJECTS, TOLD);
+        commits.add("those objects against 500 commits", Figures.OBJECTS_RATIO, atMost(1.2));
+        commits.add("metadata in the store, MB", Figures.METADATA_MB, TOLD);
+        commits.add("that metadata against 500 commits", Figures.METADATA_RATIO, atMost(1.2));
     }
 
     private record Group(List<TargetRow> rows, String prefix, String caseName) {
