@@ -53,7 +53,8 @@ public sealed interface StartPoint {
         }
     }
 
-    private static long timestampMs(String text, Instant now) {
+    /// Parses what follows the `@`, and fails as [#parse] does.
+    static long timestampMs(String text, Instant now) {
         if (text.matches("[0-9]+")) {
             return parseMs(text);
         }

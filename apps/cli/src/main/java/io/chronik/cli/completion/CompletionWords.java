@@ -99,6 +99,8 @@ final class CompletionWords {
         }
         return switch (label) {
             case "TOPIC", "TOPIC[:P,P]" -> "@topics";
+            // By default, an Iceberg table has its topic's name.
+            case "TABLE" -> "@topics";
             case "DELETED-TOPIC" -> "@trash";
             case "SUBJECT" -> "@subjects";
             case "URL|FILE", "JSON|FILE" -> "@files";

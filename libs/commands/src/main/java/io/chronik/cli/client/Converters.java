@@ -62,6 +62,12 @@ public final class Converters {
         }
     }
 
+    public static final class ToTimestampMs extends Parsing<Long> {
+        public ToTimestampMs() {
+            super(text -> StartPoint.timestampMs(text, Instant.now()));
+        }
+    }
+
     public static final class ToResetTarget extends Parsing<ResetTarget> {
         public ToResetTarget() {
             super(text -> ResetTarget.parse(text, Instant.now()));

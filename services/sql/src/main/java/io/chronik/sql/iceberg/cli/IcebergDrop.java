@@ -1,0 +1,28 @@
+package io.chronik.sql.iceberg.cli;
+
+import io.chronik.sql.iceberg.message.IcebergRequest;
+import io.chronik.sql.iceberg.message.IcebergTables;
+import picocli.CommandLine.Command;
+
+/// `chronik iceberg drop`.
+@Command(
+        name = "drop",
+        description = {
+            "Delete an Iceberg table and its files.",
+            "If its topic still enables it, the table is built again from the records that the topic has."
+                    + " Needs DELETE on the topic."
+        },
+        footer = {"", "Examples:", "  chronik iceberg drop orders"})
+final class IcebergDrop extends TableChangeCommand {
+    @Override
+    public Integer call() {
+        IcebergTables after = confirmAndSend(
+                "Delete the table " + table + " for good, including rows that its topic no longer has?",
+                new IcebergRequest.DropTable(table));
+        output.show(
+                after,
+                out -> out.println(
+                        "Dropped the table " + table + ". If its topic still enables it, it is built again."));
+        return 0;
+    }
+}
