@@ -60,6 +60,23 @@ export function testQueryPages({ page, dialog, open, see, button, cells, confirm
     assert.equal(await editor.inputValue(), "FROM range(20000)");
   });
 
+  test("an Iceberg table shows its rows, its errors and its catalog, and why it has stopped", async () => {
+    await open("iceberg");
+    await see("There is no table");
+    chronik("topic alter asked -c chronik.iceberg.enable=true -c chronik.iceberg.commit.interval.ms=500");
+    await see(/^2$/, cells("Rows"));
+    await see(/^1$/, cells("Errors"));
+    await see(/^0$/, cells("Lag"));
+    await see("active", cells("State"));
+    const [, uri] = /uri="(.*)"/.exec(await page.getByText("load_catalog").textContent());
+    assert.ok((await page.request.get(`${uri}/v1/namespaces/chronik/tables/asked`)).ok());
+    chronik("topic alter asked -c chronik.iceberg.mode=latest");
+    await see(/asked is stopped: .*mode/, page.getByRole("alert"));
+    await look("iceberg");
+    chronik("topic alter asked -d chronik.iceberg.enable");
+    await see("disabled", cells("State"));
+  });
+
   test("search is enabled, and its highlighted hits stay text and lead to their records", async () => {
     await open("topics/asked/search?q=found");
     await button("Enable search").click();
