@@ -212,7 +212,13 @@
         </exclusions>
       </dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version></dependency>
-      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version>
+        <!-- Caffeine's annotations are not needed at run time. -->
+        <exclusions>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>7.2.2</version>
         <!-- Kotlin's annotations are not needed at run time, and only Wire's code generators use the others. -->

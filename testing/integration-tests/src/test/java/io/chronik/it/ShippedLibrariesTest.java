@@ -77,7 +77,8 @@ class ShippedLibrariesTest {
                 .filter(file -> name(file).matches("chronik-cli-.*\\.jar"))
                 .findFirst()
                 .orElseThrow();
-        Pattern unused = Pattern.compile("(duckdb|lucene|jline|jspecify).*");
+        Pattern unused =
+                Pattern.compile("(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring).*");
         try (JarFile file = new JarFile(cli.toFile(), false)) {
             String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
             assertThat(Stream.of(classPath.split(" ", -1))
