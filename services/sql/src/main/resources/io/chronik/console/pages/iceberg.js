@@ -42,6 +42,7 @@ print(catalog.load_table(("chronik", ${JSON.stringify(table)})).scan(limit=10).t
     Command(`spark.sql.catalog.kafka=org.apache.iceberg.spark.SparkCatalog
 spark.sql.catalog.kafka.type=rest
 spark.sql.catalog.kafka.uri=${uri}`),
+    Soft("If chronik.iceberg.catalog.url is set, use that catalog and its namespace instead."),
     Soft("Readers need their own access to the object store. In a secured cluster, they use basic authentication."),
   ];
 }
