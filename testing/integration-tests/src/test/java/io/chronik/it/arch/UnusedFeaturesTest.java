@@ -6,12 +6,14 @@ import io.chronik.it.node.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ class UnusedFeaturesTest {
             " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore"
                     + "|sql|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
+                    + "|org\\.apache\\.(?:iceberg|hc)|com\\.github\\.benmanes|org\\.roaringbitmap|io\\.airlift"
                     + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
@@ -36,7 +39,7 @@ class UnusedFeaturesTest {
                 .jvm("-Xlog:class+load:file=" + classLog)
                 .start()) {
             assertThat(featureClasses(classLog))
-                    .contains("io.chronik.groups.GroupsFeature")
+                    .contains("io.chronik.groups.GroupsFeature", "io.chronik.sql.iceberg.IcebergFeature")
                     .isSubsetOf(
                             "io.chronik.console.ConsoleFeature",
                             "io.chronik.groups.GroupsFeature",
@@ -60,6 +63,7 @@ class UnusedFeaturesTest {
                             "io.chronik.sql.QueryHolds",
                             "io.chronik.sql.SqlFeature",
                             "io.chronik.sql.copies.node.ParquetCopies",
+                            "io.chronik.sql.iceberg.IcebergFeature",
                             "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.tiers.TiersFeature",
                             "io.chronik.tiers.store.StoreSettings",
@@ -88,6 +92,7 @@ class UnusedFeaturesTest {
                             "io.chronik.search.http.SearchRoutes",
                             "io.chronik.search.node.NodeSearch",
                             "io.chronik.sql.copies.node.NodeCopies",
+                            "io.chronik.sql.iceberg.node.NodeTables",
                             "io.chronik.sql.node.NodeQueries",
                             "io.chronik.sql.process.EngineProcesses",
                             "io.chronik.sql.protocol.SqlQueries",
@@ -102,9 +107,13 @@ class UnusedFeaturesTest {
                     .noneMatch(child ->
                             child.info().commandLine().orElse("").contains("-Djava.io.tmpdir=" + node.dataDir()));
             assertThat(node.dataDir().resolve("sql")).doesNotExist();
+            assertThat(node.dataDir().resolve("iceberg")).doesNotExist();
+            List<String> registered = icebergClasses(classLog);
 
             // When
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+                NewTopic topic = new NewTopic("t", 1, (short) 1).configs(Map.of("retention.ms", "1000"));
+                admin.createTopics(List.of(topic)).all().get();
                 admin.listGroups().all().get();
             }
 
@@ -115,7 +124,14 @@ class UnusedFeaturesTest {
                             "io.chronik.transactions.coordinator.Transactions",
                             "io.chronik.queues.runtime.ShareShard",
                             "io.chronik.queues.state.StateShard");
+            assertThat(icebergClasses(classLog)).isEqualTo(registered);
         }
+    }
+
+    private static List<String> icebergClasses(Path classLog) throws IOException {
+        return featureClasses(classLog).stream()
+                .filter(name -> name.contains(".iceberg."))
+                .toList();
     }
 
     /// Nested classes and lambdas count as their top-level class.
