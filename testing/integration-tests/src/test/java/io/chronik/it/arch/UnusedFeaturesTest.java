@@ -92,6 +92,7 @@ class UnusedFeaturesTest {
                             "io.chronik.search.http.SearchRoutes",
                             "io.chronik.search.node.NodeSearch",
                             "io.chronik.sql.copies.node.NodeCopies",
+                            "io.chronik.sql.iceberg.message.IcebergRequest",
                             "io.chronik.sql.iceberg.node.NodeTables",
                             "io.chronik.sql.node.NodeQueries",
                             "io.chronik.sql.process.EngineProcesses",
