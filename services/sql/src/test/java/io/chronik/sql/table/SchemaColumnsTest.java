@@ -3,27 +3,16 @@ package io.chronik.sql.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.schema.RegistryClient;
 import io.chronik.schemas.InvalidPayloadException;
-import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
-import io.chronik.schemas.protocol.RegistryRequest;
-import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.schemas.wire.WireFormat;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class SchemaColumnsTest {
     private final MemoryTopics topics = new MemoryTopics();
-    private final List<SchemaSource> schemas = new ArrayList<>();
-    private int registryStatus = 200;
+    private final MemorySubject subject = new MemorySubject("t-value");
 
     SchemaColumnsTest() {
         topics.create("t", 1);
@@ -134,14 +123,14 @@ class SchemaColumnsTest {
             assertThat(query.stats().undecodableRecords()).isEqualTo(2);
         }
 
-        registryStatus = 403;
+        subject.status = 403;
         try (var query = query()) {
             assertThat(query.columns()).isEmpty();
             assertThat(query.row("SELECT count(_value) FROM t")).isEqualTo("3");
             assertThat(query.stats().undecodableRecords()).isEqualTo(3);
         }
 
-        registryStatus = 503;
+        subject.status = 503;
         try (var query = query()) {
             assertThatThrownBy(query::columns).hasMessageContaining("Cannot read the schemas of the topic t");
         }
@@ -149,44 +138,11 @@ class SchemaColumnsTest {
 
     /// Single quotes stand for double quotes.
     private void append(SchemaType type, String schema, String json) throws InvalidPayloadException {
-        SchemaSource source = SchemaSource.of(type, schema.replace('\'', '"'));
-        if (!schemas.contains(source)) schemas.add(source);
-        List<Integer> path = type == SchemaType.PROTOBUF ? List.of(0) : List.of();
-        byte[] payload = RegistryClient.parse(source).codec(path).fromJson(json.replace('\'', '"'));
-        byte[] value = WireFormat.withPrefix(schemas.indexOf(source) + 1, type, path, payload);
-        topics.append("t", 0, new SimpleRecord(1L, value));
+        topics.append("t", 0, new SimpleRecord(1L, subject.encode(type, schema, json)));
     }
 
     private TableQueries query() throws SQLException {
-        topics.useRegistry(this::respond);
+        topics.useRegistry(subject::respond);
         return new TableQueries(topics, "t");
-    }
-
-    private RegistryResponse respond(RegistryRequest request) {
-        if (registryStatus != 200) return RegistryResponse.error(registryStatus, "rejected");
-        List<String> path = request.path();
-        if (path.getFirst().equals("subjects") && !path.get(1).equals("t-value"))
-            return RegistryResponse.error(40401, "Subject not found");
-        // Each schema is a version of the topic's subject, whose number is its id.
-        if (path.equals(List.of("subjects", "t-value", "versions")))
-            return RegistryResponse.ok(
-                    Json.line(IntStream.rangeClosed(1, schemas.size()).boxed().toList()));
-        String number = path.get(path.getFirst().equals("subjects") ? 3 : 2);
-        int id = number.equals("latest") ? schemas.size() : Integer.parseInt(number);
-        if (id < 1 || id > schemas.size()) return RegistryResponse.error(40403, "Schema not found");
-        if (path.getLast().equals("versions"))
-            return RegistryResponse.ok(Json.line(List.of(Map.of("subject", "t-value", "version", id))));
-        SchemaSource schema = schemas.get(id - 1);
-        return RegistryResponse.ok(Json.line(Map.of(
-                "subject",
-                "t-value",
-                "version",
-                id,
-                "id",
-                id,
-                "schemaType",
-                schema.type().name(),
-                "schema",
-                schema.text())));
     }
 }

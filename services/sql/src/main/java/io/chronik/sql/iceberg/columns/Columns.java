@@ -1,11 +1,8 @@
 package io.chronik.sql.iceberg.columns;
 
 import io.chronik.schemas.DataType;
-import io.chronik.sql.table.columns.SqlTypes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,36 +17,28 @@ import java.util.stream.Stream;
 public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> frozen, int lastId, boolean isStale) {
     /// The columns before the typed ones, with the ids that a catalog gives them in a new table.
     public static final List<Field> FIXED = List.of(
-            new Field(1, Optional.of("_kafka_partition"), "INTEGER", List.of()),
+            new Field(1, Optional.of("_kafka_partition"), "_kafka_partition", "INTEGER", List.of()),
             fixed(2, "_offset", DataType.Scalar.LONG),
             fixed(3, "_timestamp", DataType.Scalar.TIMESTAMP),
             fixed(4, "_key", DataType.Scalar.STRING),
             fixed(5, "_value", DataType.Scalar.STRING),
             fixed(6, "_raw", DataType.Scalar.BASE64_BYTES),
             fixed(7, "_error", DataType.Scalar.STRING),
-            new Field(8, Optional.of("_headers"), Field.MAP, List.of(fixed(10, "value", DataType.Scalar.STRING))));
+            fixed(8, "_raw_key", DataType.Scalar.BASE64_BYTES),
+            new Field(
+                    9,
+                    Optional.of("_headers"),
+                    "_headers",
+                    Field.MAP,
+                    List.of(fixed(11, "value", DataType.Scalar.STRING))));
 
     public static final int TIMESTAMP_ID = 3;
     public static final int VALUE_ID = 5;
     public static final int ERROR_ID = 7;
-    public static final Columns NONE = new Columns(List.of(), List.of(), Set.of(), 10, false);
-
-    private static final List<String> RESERVED = List.of(
-            "_partition",
-            "_file",
-            "_pos",
-            "_deleted",
-            "_spec_id",
-            "_row_id",
-            "_last_updated_sequence_number",
-            "_change_type",
-            "_change_ordinal",
-            "_commit_snapshot_id",
-            "_tombstone",
-            Field.ID_NAME);
+    public static final Columns NONE = new Columns(List.of(), List.of(), Set.of(), 11, false);
 
     private static Field fixed(int id, String name, DataType type) {
-        return Field.of(Optional.of(name), type).withId(id);
+        return Field.of(Optional.of(name), type).labelled(name).withId(id);
     }
 
     /// The fixed columns, then the stored ones.
@@ -57,35 +46,13 @@ public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> froze
         return Stream.concat(FIXED.stream(), stored.stream()).toList();
     }
 
-    /// The names in the table. Engines ignore case, and Iceberg cannot tell `a.b` from the field `b` of `a`. Of two
-    /// names that clash, the later one changes.
-    public static List<String> names(List<Field> fields, boolean areColumns) {
-        NavigableSet<String> taken = new TreeSet<>(areColumns ? RESERVED : List.of());
-        List<String> names = new ArrayList<>();
-        for (Field field : fields) {
-            String plain = SqlTypes.printable(field.name());
-            String name = plain.equals(field.name()) ? plain : plain + "_1";
-            for (int suffix = 1; clashes(name.toLowerCase(Locale.ROOT), taken); suffix++)
-                name = plain.replace('.', '_') + "_" + suffix;
-            taken.add(name.toLowerCase(Locale.ROOT));
-            names.add(name);
-        }
-        return names;
-    }
-
-    private static boolean clashes(String name, NavigableSet<String> taken) {
-        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
-            if (taken.contains(name.substring(0, dot))) return true;
-        }
-        return taken.contains(name) || !taken.subSet(name + ".", name + "/").isEmpty();
-    }
-
     public boolean needsRewrite() {
         return isStale || !rewritten().equals(this);
     }
 
-    /// Takes as much of `next` as the existing files allow.
-    Columns wanting(List<Field> next) {
+    /// Takes as much of `fields` as the existing files allow.
+    Columns wanting(List<Field> fields) {
+        List<Field> next = Naming.named(fields, all());
         Adoption adoption = new Adoption(lastId, false);
         List<Field> adopted = adoption.adopt(stored, next);
         return new Columns(adopted, List.copyOf(next), frozen, adoption.lastId, isStale || adoption.hidesValues);

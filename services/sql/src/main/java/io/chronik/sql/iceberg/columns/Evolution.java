@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Collects the records that do not fit a table, and finds the columns that they need. A new field gets the type that
 /// SQL would give it. Thread-safe.
@@ -66,8 +67,35 @@ public final class Evolution {
 
     /// Equal to the first columns if the records change nothing.
     public synchronized Columns result() {
+        List<Field> extended = extended();
+        Columns next = columns.wanting(extended);
+        return redeclared(extended, false).equals(extended) ? next : next.stale();
+    }
+
+    /// The same, when the records were all the rows of the table.
+    public synchronized Columns resultOfAll() {
+        return columns.wanting(redeclared(extended(), true));
+    }
+
+    private List<Field> extended() {
+        room = MAX_FIELDS - widened.stream().flatMap(Field::all).count();
+        return extend(widened, fieldsOf(shape));
+    }
+
+    private List<Field> redeclared(List<Field> fields, boolean isComplete) {
+        TopicShape schemas = new TopicShape(_ -> false);
+        shape.schemas().forEach(schemas::declare);
+        List<Field> declared = fieldsOf(schemas);
+        return IntStream.range(0, fields.size())
+                .mapToObj(i -> columns.frozen().contains(i)
+                        ? fields.get(i)
+                        : Redeclaration.apply(fields.get(i), declared, isComplete))
+                .toList();
+    }
+
+    private List<Field> fieldsOf(TopicShape observed) {
         // A stray scalar among objects gets no column. Of names that clash, the one that SQL keeps comes first.
-        List<Field> observed = shape.columns().all().stream()
+        return observed.columns().all().stream()
                 .filter(column -> column.origin() == ScanColumn.Origin.FIELD
                         || (column.isTyped() && (widened.isEmpty() || indexes.containsKey(Optional.empty()))))
                 .sorted(Comparator.comparing(
@@ -76,8 +104,6 @@ public final class Evolution {
                         Optional.of(column.member().name()).filter(_ -> column.origin() == ScanColumn.Origin.FIELD),
                         column.type()))
                 .toList();
-        room = MAX_FIELDS - widened.stream().flatMap(Field::all).count();
-        return columns.wanting(extend(widened, observed));
     }
 
     private List<Field> extend(List<Field> known, List<Field> observed) {
@@ -96,7 +122,8 @@ public final class Evolution {
     }
 
     private Field extend(Field known, Field observed) {
-        if (known.isUnknown()) return observed.isUnknown() ? known : admit(observed);
+        if (known.isUnknown())
+            return observed.isUnknown() ? known : admit(observed).labelled(known.label());
         if (!known.type().equals(observed.type())) return known;
         List<Field> children = extend(known.children(), observed.children());
         return Field.areUsable(children.stream().map(Field::name).toList()) ? known.with(children) : known;
@@ -105,7 +132,7 @@ public final class Evolution {
     /// A field whose parts find no room is JSON.
     private Field admit(Field field) {
         long parts = field.all().count() - 1;
-        if (parts > Math.max(0, room)) return Field.of(field.member(), DataType.Scalar.ANY);
+        if (parts > Math.max(0, room)) return field.as(DataType.Scalar.ANY);
         room -= parts;
         return field;
     }

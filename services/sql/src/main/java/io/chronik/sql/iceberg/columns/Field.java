@@ -6,6 +6,8 @@ import io.chronik.sql.table.columns.SqlTypes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,8 +15,9 @@ import java.util.stream.Stream;
 ///
 /// @param id Iceberg's field id, or 0 before it has one. The keys of a map have the id after the map's.
 /// @param member its name in the records; empty for an element, and for a value that is not an object
+/// @param label its name in the table and its files; empty before it has one
 /// @param type [#STRUCT], [#LIST], [#MAP], `DECIMAL(p,s)` or the name of a [DataType.Scalar]
-public record Field(int id, Optional<String> member, String type, List<Field> children) {
+public record Field(int id, Optional<String> member, String label, String type, List<Field> children) {
     public static final String STRUCT = "STRUCT";
     public static final String LIST = "LIST";
     public static final String MAP = "MAP";
@@ -26,16 +29,30 @@ public record Field(int id, Optional<String> member, String type, List<Field> ch
 
     static Field of(Optional<String> member, DataType type) {
         return switch (type) {
-            case DataType.Scalar scalar -> new Field(0, member, storable(scalar).name(), List.of());
+            case DataType.Scalar scalar ->
+                new Field(0, member, "", storable(scalar).name(), List.of());
             case DataType.Decimal(int precision, int scale) ->
-                new Field(0, member, DECIMAL + precision + "," + scale + ")", List.of());
-            case DataType.ListOf list -> new Field(0, member, LIST, List.of(of(Optional.empty(), list.element())));
-            case DataType.MapOf map -> new Field(0, member, MAP, List.of(of(Optional.empty(), map.value())));
+                new Field(0, member, "", DECIMAL + precision + "," + scale + ")", List.of());
+            case DataType.ListOf list ->
+                new Field(
+                        0,
+                        member,
+                        "",
+                        LIST,
+                        List.of(of(Optional.empty(), list.element()).labelled("element")));
+            case DataType.MapOf map ->
+                new Field(
+                        0,
+                        member,
+                        "",
+                        MAP,
+                        List.of(of(Optional.empty(), map.value()).labelled("value")));
             case DataType.Struct(var members)
             when areUsable(members.stream().map(DataType.Member::name).toList()) ->
                 new Field(
                         0,
                         member,
+                        "",
                         STRUCT,
                         members.stream()
                                 .map(each -> of(Optional.of(each.name()), each.type()))
@@ -64,7 +81,13 @@ public record Field(int id, Optional<String> member, String type, List<Field> ch
         return children.getFirst();
     }
 
+    /// With the names of the records.
     public DataType dataType() {
+        return dataType(Field::name, (_, _) -> {});
+    }
+
+    /// @param onStruct is given each struct with the labels of its members
+    public DataType dataType(Function<Field, String> naming, BiConsumer<DataType.Struct, List<String>> onStruct) {
         if (type.startsWith(DECIMAL)) {
             int comma = type.indexOf(',');
             return new DataType.Decimal(
@@ -72,12 +95,15 @@ public record Field(int id, Optional<String> member, String type, List<Field> ch
                     Integer.parseInt(type.substring(comma + 1, type.length() - 1)));
         }
         return switch (type) {
-            case LIST -> new DataType.ListOf(element().dataType());
-            case MAP -> new DataType.MapOf(element().dataType());
-            case STRUCT ->
-                new DataType.Struct(children.stream()
-                        .map(child -> new DataType.Member(child.name(), child.dataType()))
+            case LIST -> new DataType.ListOf(element().dataType(naming, onStruct));
+            case MAP -> new DataType.MapOf(element().dataType(naming, onStruct));
+            case STRUCT -> {
+                var struct = new DataType.Struct(children.stream()
+                        .map(child -> new DataType.Member(naming.apply(child), child.dataType(naming, onStruct)))
                         .toList());
+                onStruct.accept(struct, children.stream().map(Field::label).toList());
+                yield struct;
+            }
             default -> DataType.Scalar.valueOf(type);
         };
     }
@@ -91,7 +117,7 @@ public record Field(int id, Optional<String> member, String type, List<Field> ch
                 children.isEmpty()
                         ? "VARCHAR"
                         : children.stream()
-                                .map(child -> SqlNames.quoted(child.name()) + " " + child.sqlType())
+                                .map(child -> SqlNames.quoted(child.label()) + " " + child.sqlType())
                                 .collect(Collectors.joining(", ", "STRUCT(", ")"));
             case "LONG" -> "BIGINT";
             case "LATIN1_BYTES", "BASE64_BYTES" -> "BLOB";
@@ -121,10 +147,18 @@ public record Field(int id, Optional<String> member, String type, List<Field> ch
     }
 
     Field with(List<Field> others) {
-        return new Field(id, member, type, List.copyOf(others));
+        return new Field(id, member, label, type, List.copyOf(others));
+    }
+
+    Field labelled(String other) {
+        return new Field(id, member, other, type, children);
+    }
+
+    Field as(DataType other) {
+        return of(member, other).labelled(label);
     }
 
     Field withId(int other) {
-        return new Field(other, member, type, children);
+        return new Field(other, member, label, type, children);
     }
 }

@@ -100,14 +100,15 @@ public final class Committer {
         roundsSinceSweep = 0;
     }
 
-    public void purge(String name, TableState.Source source, Job.Purge purge) {
+    /// Returns whether the table has fewer rows.
+    public boolean purge(String name, TableState.Source source, Job.Purge purge) {
         TableSettings settings = TableSettings.of(name, Map.of());
-        var _ = inSession(name, source, table -> {
+        return inSession(name, source, table -> {
             if (table.version().isEmpty()) throw new Failure("the table has been dropped");
-            table.open(settings);
-            version = table.apply(settings, purge);
+            long rows = table.open(settings).rows();
+            TableVersion purged = table.apply(settings, purge);
             sweep(table, settings);
-            return true;
+            return purged.rows() < rows;
         });
     }
 

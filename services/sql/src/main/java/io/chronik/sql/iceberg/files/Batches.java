@@ -15,7 +15,7 @@ interface Batches {
         /// Moves [#record] on, and returns false if there is none.
         boolean next();
 
-        /// Has the value.
+        /// Has the key and the value.
         RecordCursor record();
 
         int partition();

@@ -2,7 +2,6 @@ package io.chronik.sql.iceberg.files;
 
 import io.chronik.admin.Failure;
 import io.chronik.sql.iceberg.call.NewFile;
-import io.chronik.sql.iceberg.columns.Columns;
 import io.chronik.sql.iceberg.columns.Field;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.SqlNames;
@@ -17,7 +16,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 import org.duckdb.DuckDBFunctions;
@@ -92,20 +90,20 @@ final class Database implements AutoCloseable {
 
     /// @param select has the `fields` under their names in the table
     LocalFile write(String select, List<Field> fields, Path path) {
-        List<String> names = Columns.names(fields, true);
+
         long rowGroup = Math.clamp(
                 ROW_GROUP_VALUES / fields.stream().flatMap(Field::all).count(), 2_048, 122_880);
         String copy = "COPY (" + select + ") TO " + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
-                + ids(fields, names) + "})";
+                + ids(fields) + "})";
         return query(copy, result -> {
             if (!result.next()) throw new Failure("DuckDB has written no file");
             Map<?, ?> all = (Map<?, ?>) result.getObject("column_statistics");
             Map<Integer, NewFile.ColumnStats> columns = new TreeMap<>();
             for (int i = 0; i < Math.min(fields.size(), MAX_STATS_COLUMNS); i++) {
                 if (fields.get(i).children().isEmpty()
-                        && all.get(SqlNames.quoted(names.get(i))) instanceof Map<?, ?> stats
+                        && all.get(SqlNames.quoted(fields.get(i).label())) instanceof Map<?, ?> stats
                         && stats.get("null_count") instanceof String nulls)
                     columns.put(
                             fields.get(i).id(),
@@ -120,21 +118,16 @@ final class Database implements AutoCloseable {
                 .filter(text -> text.length() <= MAX_BOUND_CHARS && "true".equals(stats.get(name + "_is_exact")));
     }
 
-    private static String ids(List<Field> fields, List<String> names) {
-        return IntStream.range(0, fields.size())
-                .mapToObj(i -> SqlNames.literal(names.get(i)) + ": " + ids(fields.get(i)))
+    private static String ids(List<Field> fields) {
+        return fields.stream()
+                .map(field -> SqlNames.literal(field.label()) + ": " + ids(field))
                 .collect(Collectors.joining(", "));
     }
 
     private static String ids(Field field) {
         if (field.children().isEmpty()) return Integer.toString(field.id());
-        String parts = switch (field.type()) {
-            case Field.LIST -> "'element': " + ids(field.element());
-            case Field.MAP -> "'key': " + (field.id() + 1) + ", 'value': " + ids(field.element());
-            default ->
-                ids(field.children(), field.children().stream().map(Field::name).toList());
-        };
-        return "{" + Field.ID_NAME + ": " + field.id() + ", " + parts + "}";
+        String key = field.type().equals(Field.MAP) ? "'key': " + (field.id() + 1) + ", " : "";
+        return "{" + Field.ID_NAME + ": " + field.id() + ", " + key + ids(field.children()) + "}";
     }
 
     static Failure failure(Exception cause) {

@@ -3,6 +3,7 @@ package io.chronik.sql.iceberg.files;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.syntax.SqlNames;
 import java.nio.file.Path;
+import java.sql.ResultSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +16,22 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions.
     private static final String FIND_LOSERS = """
             CREATE TABLE rivals AS
-                WITH touched AS (FROM keys SEMI JOIN new_keys USING (_key))
+                WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
                 SELECT *, EXISTS (FROM deleted d WHERE d.file = touched.file AND d.pos = touched.pos) AS is_deleted
                 FROM touched;
-            CREATE TABLE losers AS
+            INSERT INTO losers
                 WITH lasts AS (
                     FROM rivals WHERE is_tombstone OR NOT is_deleted
-                    QUALIFY rank() OVER (PARTITION BY _key, _kafka_partition ORDER BY _offset DESC) = 1),
+                    QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY _offset DESC) = 1),
                 winners AS (
                     FROM lasts QUALIFY NOT is_tombstone AND rank() OVER (
-                        PARTITION BY _key ORDER BY _timestamp DESC NULLS LAST, _kafka_partition DESC) = 1)
+                        PARTITION BY $KEY ORDER BY _timestamp DESC NULLS LAST, _kafka_partition DESC) = 1)
                 SELECT file, pos FROM rivals ANTI JOIN winners USING (file, pos) WHERE NOT is_deleted;
-            DROP TABLE rivals;
+            DROP TABLE rivals""";
+
+    private static final String COLLECT_POSITIONS = """
             CREATE TABLE positions AS
-                FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file;
+                SELECT DISTINCT * FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file;
             SET preserve_insertion_order = true""";
 
     /// For each file that loses rows, by its URL, a file with all its deleted positions.
@@ -45,7 +48,13 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
                     "CREATE VIEW keys AS SELECT file_index::INTEGER AS file, * FROM " + ParquetText.files(keys, ""));
             database.execute("CREATE VIEW new_keys AS FROM " + ParquetText.files(keys.subList(0, added.size()), ""));
             database.execute("CREATE VIEW deleted AS " + deleted);
-            database.execute(FIND_LOSERS);
+            database.execute("CREATE TABLE losers (file INTEGER, pos BIGINT)");
+            // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
+            for (String key : List.of("_key", "_raw_key")) {
+                if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
+                    database.execute(FIND_LOSERS.replace("$KEY", key));
+            }
+            database.execute(COLLECT_POSITIONS);
             counts(database).forEach((index, count) -> {
                 String url = files.get(index).url();
                 Path path = workspace.newPath();

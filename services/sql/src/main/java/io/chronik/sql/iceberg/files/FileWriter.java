@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Writes data files, from the log or from other data files.
 public record FileWriter(Workspace workspace) {
@@ -49,7 +48,7 @@ public record FileWriter(Workspace workspace) {
         Findings findings = Findings.of(workspace.source(), write.topic().name(), write.columns());
         LogBatches batches =
                 new LogBatches(workspace.source(), write, isSample ? SAMPLE_BYTES : Long.MAX_VALUE, () -> false);
-        new RowDecoder(batches, RowDecoder.scanColumns(write.columns()), findings).survey();
+        new RowDecoder(batches, write.columns(), findings).survey();
         if (!isSample) batches.requireNoProblem();
         return findings.evolution().result();
     }
@@ -92,9 +91,8 @@ public record FileWriter(Workspace workspace) {
             List<StoredFile> files, List<Field> fields, String condition, BiFunction<Database, String, T> use) {
         Map<StoredFile, Path> downloads = new HashMap<>();
         Function<StoredFile, Path> local = file -> downloads.computeIfAbsent(file, workspace::download);
-        List<String> names = Columns.names(fields, true);
-        String rows = IntStream.range(0, fields.size())
-                        .mapToObj(i -> "r." + ParquetText.alias(fields.get(i)) + " AS " + SqlNames.quoted(names.get(i)))
+        String rows = fields.stream()
+                        .map(field -> "r." + ParquetText.alias(field) + " AS " + SqlNames.quoted(field.label()))
                         .collect(Collectors.joining(", ", "SELECT ", " FROM "))
                 + ParquetText.files(files.stream().map(local).toList(), fields) + " r ANTI JOIN ("
                 + ParquetText.deleted(files, local)

@@ -41,7 +41,7 @@ final class KeyCache {
             Path keys = workspace.newPath();
             try (Database database = workspace.openDatabase()) {
                 database.execute("COPY (SELECT file_row_number AS pos, _value IS NULL AS is_tombstone, _key,"
-                        + " _kafka_partition, _offset, _timestamp FROM "
+                        + " _raw_key, _kafka_partition, _offset, _timestamp FROM "
                         + ParquetText.files(List.of(whole), Columns.FIXED) + ") TO " + SqlNames.literal(keys.toString())
                         + " (FORMAT parquet, PARQUET_VERSION 'V2', ROW_GROUP_SIZE_BYTES '16MB')");
             }

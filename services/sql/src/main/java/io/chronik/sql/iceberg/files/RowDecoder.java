@@ -7,6 +7,7 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.iceberg.columns.Columns;
 import io.chronik.sql.iceberg.columns.Field;
+import io.chronik.sql.table.columns.NestedConverter;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -21,6 +22,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunctionState;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final int VALUE = 4;
     static final int RAW = 5;
     private static final int ERROR = 6;
-    static final int HEADERS = 7;
-    private static final int TYPED = 8;
+    static final int RAW_KEY = 7;
+    static final int HEADERS = 8;
+    private static final int TYPED = 9;
 
     private final Batches batches;
     private final Findings findings;
@@ -58,30 +61,31 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private ValueSchema lastSchema = ValueSchema.NONE;
     private Batches.@Nullable Batch batch;
 
-    RowDecoder(Batches batches, List<ScanColumn> columns, Findings findings) {
+    RowDecoder(Batches batches, Columns table, Findings findings) {
         this.batches = batches;
-        this.columns = columns;
+        NestedConverter nested = new NestedConverter();
+        columns = scanColumns(table, field -> field.dataType(Field::name, nested::rename));
         this.findings = findings;
         List<String> members = ScanColumn.fieldNames(columns.subList(TYPED, columns.size()));
         json = new RecordJson(findings.schemas(), new MemberPositions(members, List.of(), _ -> true));
         declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
         writers = columns.stream()
                 .map(column ->
-                        new ColumnWriter(column, members.indexOf(column.member().name())))
+                        new ColumnWriter(column, members.indexOf(column.member().name()), nested))
                 .toArray(ColumnWriter[]::new);
     }
 
     /// What the decoder hands over for each column of a table.
-    static List<ScanColumn> scanColumns(Columns table) {
+    static List<ScanColumn> scanColumns(Columns table, Function<Field, DataType> typeOf) {
         List<Field> fields = table.all();
-        List<String> names = Columns.names(fields, true);
+
         List<ScanColumn> columns = new ArrayList<>();
         for (int i = 0; i < fields.size(); i++) {
             Field field = fields.get(i);
             columns.add(new ScanColumn(
-                    names.get(i),
+                    field.label(),
                     field.member().isPresent() ? ScanColumn.Origin.FIELD : ScanColumn.Origin.WHOLE_VALUE,
-                    new DataType.Member(field.name(), i == PARTITION ? DataType.Scalar.LONG : field.dataType())));
+                    new DataType.Member(field.name(), i == PARTITION ? DataType.Scalar.LONG : typeOf.apply(field))));
         }
         return columns;
     }
@@ -135,14 +139,16 @@ final class RowDecoder implements DuckDBTableFunctionState {
             }
         }
         byte[] shown = isJson ? json.shown(record) : RecordTexts.value(record);
-        int end = record.valueStart() + record.valueLength();
-        if (shown != null && !Arrays.equals(shown, 0, shown.length, record.array(), record.valueStart(), end))
-            writers[RAW].setText(
-                    row, Base64.getEncoder().encode(Arrays.copyOfRange(record.array(), record.valueStart(), end)));
+        byte[] key = from.key(findings.schemas());
+        writeRaw(RAW, row, shown, record.array(), record.valueStart(), record.valueLength());
+        writeRaw(RAW_KEY, row, key, record.array(), record.keyStart(), record.keyLength());
         if (!error.isEmpty()) writers[ERROR].setText(row, error.toString().getBytes(UTF_8));
-        return setText(VALUE, row, shown)
-                + setText(KEY, row, from.key(findings.schemas()))
-                + setText(HEADERS, row, from.headers());
+        return setText(VALUE, row, shown) + setText(KEY, row, key) + setText(HEADERS, row, from.headers());
+    }
+
+    private void writeRaw(int column, int row, byte @Nullable [] shown, byte[] in, int start, int length) {
+        if (shown != null && !Arrays.equals(shown, 0, shown.length, in, start, start + length))
+            writers[column].setText(row, Base64.getEncoder().encode(Arrays.copyOfRange(in, start, start + length)));
     }
 
     private long setText(int column, int row, byte @Nullable [] text) {

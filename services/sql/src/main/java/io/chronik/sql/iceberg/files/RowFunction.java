@@ -23,7 +23,7 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
     private static final int MAX_THREADS = 4;
 
     private final Batches batches;
-    private final List<Field> fields;
+    private final Columns table;
     private final List<ScanColumn> columns;
     private final Findings findings;
     private volatile @Nullable Failure failure;
@@ -31,16 +31,17 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
     RowFunction(Batches batches, Columns table, Findings findings) {
         this.batches = batches;
         this.findings = findings;
-        fields = table.all();
-        columns = RowDecoder.scanColumns(table);
+        this.table = table;
+        columns = RowDecoder.scanColumns(table, field -> field.dataType(Field::label, (_, _) -> {}));
     }
 
     String select() {
+        List<Field> fields = table.all();
         StringJoiner sql = new StringJoiner(", ", "SELECT ", " FROM " + NAME + "()");
         for (int i = 0; i < columns.size(); i++) {
             String raw = NAME + ".c" + i;
             String value = switch (i) {
-                case RowDecoder.RAW -> "from_base64(" + raw + ")";
+                case RowDecoder.RAW, RowDecoder.RAW_KEY -> "from_base64(" + raw + ")";
                 case RowDecoder.HEADERS ->
                     "CASE WHEN " + raw + " IS NULL THEN MAP {} ELSE "
                             + columns.get(i).expression(raw) + " END";
@@ -72,7 +73,7 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
 
     @Override
     public RowDecoder localInit(DuckDBTableFunctionInitInfo info) {
-        return new RowDecoder(batches, columns, findings);
+        return new RowDecoder(batches, table, findings);
     }
 
     @Override

@@ -43,7 +43,8 @@ final class StoredBatches implements Batches {
         return """
                 SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, _error,
                     coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)),
-                    CASE WHEN starts_with(id, '\\x') THEN TRY_CAST(id AS BLOB) ELSE encode(id) END
+                    CASE WHEN starts_with(id, '\\x') THEN TRY_CAST(id AS BLOB) ELSE encode(id) END,
+                    coalesce(_raw_key, encode(_key))
                 FROM (SELECT *, _headers['%s'] AS id FROM (%s))""".formatted(RecordPart.VALUE.header(), rows);
     }
 
@@ -67,7 +68,7 @@ final class StoredBatches implements Batches {
                 Header[] headers = schemaId == null
                         ? new Header[0]
                         : new Header[] {new RecordHeader(RecordPart.VALUE.header(), schemaId)};
-                records.add(new SimpleRecord(0, null, value, headers));
+                records.add(new SimpleRecord(0, result.getBytes(9), value, headers));
                 bytes += value == null ? 0 : value.length;
             }
         } catch (SQLException e) {

@@ -8,6 +8,7 @@ import io.chronik.api.ServiceCluster;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.memory.ProcessBudget;
+import io.chronik.host.lane.Interruptible;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.Job;
@@ -22,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs jobs in the node's child, which starts with the first one and ends when it is idle. Thread-safe.
@@ -37,6 +39,9 @@ final class ChildJobs {
     /// Temporary files leave this much to the logs, or a twentieth of a smaller disk.
     private static final long RESERVED_BYTES = 1L << 30;
 
+    /// A new child keeps its memory this long, so that it does not start again for each job.
+    private static final long MIN_TURN_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final ServiceCluster cluster;
     private final EngineProcesses processes;
     private final StoreCall.Store store;
@@ -47,6 +52,7 @@ final class ChildJobs {
     private @Nullable EngineProcess<ChildCall, ChildCall.Reply> child;
     private int running;
     private long lastUsedNs;
+    private long startedNs;
 
     ChildJobs(ServiceCluster cluster, EngineProcesses processes, StoreCall.Store store) {
         this.cluster = cluster;
@@ -103,12 +109,14 @@ final class ChildJobs {
     }
 
     private synchronized EngineProcess<ChildCall, ChildCall.Reply> enter() {
-        running++;
+        while (running > 0 && shouldYield()) Interruptible.await(this::wait);
+        if (running++ == 0 && child != null && shouldYield()) child.onIdle();
         if (child == null || !child.resume()) {
             if (child != null) child.close();
             var started = processes.start(
                     MAIN_CLASS, ChildCall.PROTOCOL, cluster.memory().children().reserve(ProcessBudget.Child.TABLES));
             child = started;
+            startedNs = System.nanoTime();
             Thread.startVirtualThread(() -> {
                 while (isKept(started)) LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             });
@@ -116,12 +124,19 @@ final class ChildJobs {
         return child;
     }
 
+    private boolean shouldYield() {
+        return System.nanoTime() - startedNs >= MIN_TURN_NS
+                && Stream.of(ProcessBudget.Child.values())
+                        .anyMatch(other -> cluster.memory().children().waitingCount(other) > 0);
+    }
+
     private synchronized void leave() {
         running--;
+        notifyAll();
         lastUsedNs = System.nanoTime();
     }
 
-    /// Offers the child's memory to others only now and then, so that it does not start again for each job.
+    /// Ends an idle child, or offers its memory to others.
     private synchronized boolean isKept(EngineProcess<ChildCall, ChildCall.Reply> process) {
         if (running > 0) return process.isAlive();
         long idleMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastUsedNs);

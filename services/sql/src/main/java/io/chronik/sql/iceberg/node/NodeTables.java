@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import io.chronik.api.ServiceCluster;
 import io.chronik.net.ClientRequest;
 import io.chronik.sql.copies.node.ClusterLeadership;
-import io.chronik.sql.copies.node.Leadership;
 import io.chronik.sql.iceberg.catalog.StoreCatalog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.message.TableStatus;
@@ -31,7 +30,7 @@ public final class NodeTables implements AutoCloseable {
     private final BooleanSupplier isServing;
     private final EngineProcesses processes;
     private final NodeSurroundings node;
-    private final Leadership leadership;
+    private final TableLogs leaders;
     private final TableHolds holds;
 
     /// By topic id. Changed under this object's monitor.
@@ -45,8 +44,8 @@ public final class NodeTables implements AutoCloseable {
         processes = new EngineProcesses(
                 "iceberg", cluster.node().config(), cluster.node().guard());
         node = new NodeSurroundings(cluster, processes);
-        leadership = new ClusterLeadership(cluster, isServing);
-        holds = new TableHolds(node, leadership);
+        leaders = new TableLogs(new ClusterLeadership(cluster, isServing), cluster.metadata()::image);
+        holds = new TableHolds(node, leaders);
     }
 
     /// Starts the tables that have come to this node. The others end by themselves.
@@ -54,7 +53,7 @@ public final class NodeTables implements AutoCloseable {
         for (Assignment assignment : Assignment.all(cluster.metadata().image())) {
             Uuid id = assignment.topic().id();
             if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
-            TableTask task = new TableTask(assignment, new Committer(node), leadership);
+            TableTask task = new TableTask(assignment, new Committer(node), leaders);
             tasks.put(id, task);
             Thread.ofVirtual()
                     .name("chronik-iceberg")
@@ -97,15 +96,17 @@ public final class NodeTables implements AutoCloseable {
         return tasks.values();
     }
 
-    /// The one that writes this table, or a new one if this node does not.
-    Committer committerOf(TableState.Source source) {
+    Optional<TableTask> taskOf(TableState.Source source) {
         return Optional.ofNullable(tasks.get(source.topicId()))
-                .map(TableTask::committer)
-                .filter(committer -> committer
+                .filter(task -> task.committer()
                         .version()
                         .filter(version -> version.state().source().equals(source))
-                        .isPresent())
-                .orElseGet(() -> new Committer(node));
+                        .isPresent());
+    }
+
+    /// The one that writes this table, or a new one if this node does not.
+    Committer committerOf(TableState.Source source) {
+        return taskOf(source).map(TableTask::committer).orElseGet(() -> new Committer(node));
     }
 
     /// Empty if the node has no object store.

@@ -2,7 +2,6 @@ package io.chronik.sql.iceberg.node;
 
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.sql.copies.node.Leadership;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.commit.Surroundings;
 import io.chronik.sql.iceberg.state.Head;
@@ -21,14 +20,14 @@ import org.apache.kafka.common.TopicIdPartition;
 /// Keeps the records that a table lacks. Its committed head decides, so a new leader needs no handover. Thread-safe.
 public final class TableHolds {
     private final Surroundings node;
-    private final Leadership leadership;
+    private final TableLogs leaders;
 
     /// By table. The partitions of one check share the request that is in flight.
     private final Map<String, CompletableFuture<Optional<TableState>>> asked = new ConcurrentHashMap<>();
 
-    TableHolds(Surroundings node, Leadership leadership) {
+    TableHolds(Surroundings node, TableLogs leaders) {
         this.node = node;
-        this.leadership = leadership;
+        this.leaders = leaders;
     }
 
     public CompletableFuture<List<Hold>> of(TopicIdPartition id, TableSettings settings) {
@@ -50,7 +49,7 @@ public final class TableHolds {
     private long endOffset(TableState state, TopicIdPartition id) {
         Position position = state.progress().positions().get(id.partition());
         if (position == null || !state.source().topicId().equals(id.topicId())) return 0;
-        LeaderLog log = leadership.logs(id.topicId(), List.of(id.partition())).get(id.partition());
+        LeaderLog log = leaders.logs(id.topicId(), List.of(id.partition())).get(id.partition());
         return log == null || position.isAheadOf(log) ? 0 : position.endOffset();
     }
 }

@@ -128,6 +128,11 @@ final class TableReports {
                                                     + " above its size."
                                             : " A rewrite is pending."));
         }
+        decoding.columns()
+                .frozen()
+                .forEach(index -> notes.add(
+                        "The column " + decoding.columns().stored().get(index).label()
+                                + " keeps its type, because a wider one would lose older values."));
         return notes;
     }
 

@@ -20,6 +20,7 @@ import io.chronik.sql.iceberg.state.Head;
 import io.chronik.sql.iceberg.state.TableSettings;
 import io.chronik.sql.iceberg.state.TableState;
 import io.chronik.sql.iceberg.state.TableStopped;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -53,9 +55,12 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
 
     @Override
     public void authorize(IcebergRequest request, ClientPermissions permissions) {
-        if (request instanceof IcebergRequest.Change change)
-            ExtensionService.require(
-                    permissions, DELETE.on(head(change.table()).map(Head::topic).orElse(change.table())));
+        // The usual denial would reveal the topic's name.
+        if (request instanceof IcebergRequest.Change change
+                && !permissions.authorize(
+                        DELETE.on(head(change.table()).map(Head::topic).orElse(change.table()))))
+            throw new TopicAuthorizationException(permissions.principal() + " is not authorized: the table "
+                    + change.table() + " needs DELETE on its topic.");
     }
 
     @Override
@@ -68,10 +73,14 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                         .map(Assignment::nodeId)
                         .filter(id -> id >= 0)
                         .orElse(cluster.nodeId());
-                var _ = CHANGE.send(cluster, nodeId, change, this::handleHere).join();
+                IcebergTables result =
+                        CHANGE.send(cluster, nodeId, change, this::handleHere).join();
                 yield change instanceof IcebergRequest.PurgeRows
-                        ? describe(Optional.of(change.table()), permissions)
-                        : new IcebergTables(List.of(), List.of());
+                        ? new IcebergTables(
+                                describe(Optional.of(change.table()), permissions)
+                                        .tables(),
+                                result.warnings())
+                        : result;
             }
         };
     }
@@ -89,11 +98,17 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
             return new IcebergTables(asked.stream().map(CompletableFuture::join).toList(), List.of());
         }
         TableState.Source source = sourceOf(change);
+        List<String> warnings = new ArrayList<>();
         try {
             switch (change) {
-                case IcebergRequest.PurgeRows purge ->
-                    tables.committerOf(source)
-                            .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key()));
+                case IcebergRequest.PurgeRows purge -> {
+                    if (!tables.taskOf(source).map(TableTask::catchUp).orElse(true))
+                        warnings.add(
+                                "The table is behind its topic, and may still get such rows. Purge it again later.");
+                    if (!tables.committerOf(source)
+                            .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key())))
+                        warnings.add("No row has matched.");
+                }
                 case IcebergRequest.DropTable _ -> tables.committerOf(source).drop(change.table(), source);
             }
         } catch (Failure | TableStopped | ChildEnded e) {
@@ -101,7 +116,7 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                     "The change of the table " + change.table() + " is not complete: " + e.getMessage());
         }
         tables.deleteKeys(source.topicId().toString());
-        return new IcebergTables(List.of(), List.of());
+        return new IcebergTables(List.of(), warnings);
     }
 
     /// A drop can be repeated, to delete the files that it has left.

@@ -2,7 +2,6 @@ package io.chronik.sql.iceberg.node;
 
 import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
-import io.chronik.sql.copies.node.Leadership;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.commit.Schedule;
@@ -29,17 +28,17 @@ final class TableTask {
     private record Problem(String reason, boolean stopsTable, long sinceMs) {}
 
     private final Committer committer;
-    private final Leadership leadership;
+    private final TableLogs leaders;
     private final LongAdder failures = new LongAdder();
     private Schedule schedule = new Schedule();
     private volatile Assignment assignment;
     private volatile Map<Integer, LeaderLog> logs = Map.of();
     private volatile @Nullable Problem problem;
 
-    TableTask(Assignment assignment, Committer committer, Leadership leadership) {
+    TableTask(Assignment assignment, Committer committer, TableLogs leaders) {
         this.assignment = assignment;
         this.committer = committer;
-        this.leadership = leadership;
+        this.leaders = leaders;
     }
 
     /// Runs a round if one is due, and returns whether it did.
@@ -72,6 +71,17 @@ final class TableTask {
         return true;
     }
 
+    /// Runs a round now, and returns whether the table then has all earlier records.
+    boolean catchUp() {
+        Assignment now = assignment;
+        try {
+            Committer.Outcome outcome = committer.round(now.topic(), now.settings(), this::askLeaders);
+            return !outcome.hasBacklog() && outcome.problem().isEmpty();
+        } catch (Failure | TableStopped | ChildEnded reportedByNextPoll) {
+            return false;
+        }
+    }
+
     private void onFailure(String reason, boolean stopsTable, long startMs) {
         Problem last = problem;
         if (last == null || last.stopsTable() != stopsTable)
@@ -86,7 +96,7 @@ final class TableTask {
 
     Map<Integer, LeaderLog> askLeaders() {
         Map<Integer, LeaderLog> found =
-                leadership.logs(assignment.topic().id(), assignment.topic().partitions());
+                leaders.logs(assignment.topic().id(), assignment.topic().partitions());
         logs = found;
         return found;
     }

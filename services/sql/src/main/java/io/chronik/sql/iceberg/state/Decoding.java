@@ -1,7 +1,5 @@
 package io.chronik.sql.iceberg.state;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.sql.iceberg.columns.Columns;
 import java.util.Collection;
@@ -19,13 +17,20 @@ import java.util.TreeMap;
 public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long errorRecords, Optional<String> obstacle) {
     public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty());
 
+    public Decoding with(Optional<String> newObstacle) {
+        return new Decoding(columns, bases, errorRecords, newObstacle);
+    }
+
     /// After more rows were written. Only the newest basis of a subject is kept.
     public Decoding plus(Columns next, Collection<LaterVersions.Basis> used, long errors) {
         Map<String, LaterVersions.Basis> bySubject = new TreeMap<>();
         bases.forEach(basis -> bySubject.put(basis.subject(), basis));
         boolean hasNewVersion = false;
-        for (LaterVersions.Basis basis : used)
-            hasNewVersion |= !basis.equals(requireNonNullElse(bySubject.put(basis.subject(), basis), basis));
+        for (LaterVersions.Basis basis : used) {
+            LaterVersions.Basis former = bySubject.put(basis.subject(), basis);
+            // Records can arrive before their schema, as in a migration.
+            hasNewVersion |= former == null ? errorRecords > 0 : !former.equals(basis);
+        }
         return new Decoding(
                 hasNewVersion ? next.stale() : next,
                 new LinkedHashSet<>(bySubject.values()),

@@ -50,15 +50,23 @@ final class Draft implements TableOperations {
     private final TableKeys keys;
     private final FileIO files;
     private final Table table;
+    private final boolean isFirstOfTerm;
     private TableMetadata metadata;
     private TableState state;
 
     Draft(TableMetadata base, TableState state, TableKeys keys, FileIO files) {
         metadata = base;
+        isFirstOfTerm = base.snapshots().stream()
+                .noneMatch(snapshot -> keys.term().equals(snapshot.summary().get(TERM)));
         this.state = state;
         this.keys = keys;
         this.files = files;
         table = new BaseTable(this, keys.table(), _ -> {});
+    }
+
+    /// Whether this term has committed no snapshot yet.
+    boolean isFirstOfTerm() {
+        return isFirstOfTerm;
     }
 
     Table table() {

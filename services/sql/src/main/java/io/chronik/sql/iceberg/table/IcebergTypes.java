@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.DeleteFile;
@@ -34,19 +33,18 @@ final class IcebergTypes {
     private IcebergTypes() {}
 
     static Schema schema(Columns columns) {
-        return new Schema(fields(columns.all(), true));
+        return new Schema(fields(columns.all()));
     }
 
-    private static List<Types.NestedField> fields(List<Field> fields, boolean areColumns) {
-        List<String> names = Columns.names(fields, areColumns);
-        return IntStream.range(0, fields.size())
-                .mapToObj(i -> Types.NestedField.optional(fields.get(i).id(), names.get(i), type(fields.get(i))))
+    private static List<Types.NestedField> fields(List<Field> fields) {
+        return fields.stream()
+                .map(field -> Types.NestedField.optional(field.id(), field.label(), type(field)))
                 .toList();
     }
 
     private static Type type(Field field) {
         return switch (field.children().isEmpty() ? field.sqlType() : field.type()) {
-            case Field.STRUCT -> Types.StructType.of(fields(field.children(), false));
+            case Field.STRUCT -> Types.StructType.of(fields(field.children()));
             case Field.LIST -> Types.ListType.ofOptional(field.element().id(), type(field.element()));
             case Field.MAP ->
                 Types.MapType.ofOptional(

@@ -21,11 +21,11 @@ import org.apache.iceberg.SnapshotSummary;
 /// Replaces a table's files: to merge them, to delete rows, or to give them other columns.
 record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
     /// Old rows can need yet another type, and a column that loses values is left as it is.
-    private static final int MAX_REWRITES = 4;
+    private static final int MAX_REWRITES = 5;
 
     void merge() {
-        List<LiveFile> files = Merges.next(draft.liveFiles(Merges::isCandidate));
-        if (!files.isEmpty()) draft.replace(files, copy(files, "true"), true);
+        for (List<LiveFile> files : Merges.due(draft.liveFiles(Merges::isCandidate)))
+            draft.replace(files, copy(files, "true"), true);
     }
 
     void applyRetention(long nowMs) {
@@ -43,6 +43,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
 
     /// Also erases rows that were replaced, and the bounds that manifests keep of deleted files.
     void purge(Job.Purge purge) {
+        draft.set(draft.state().progress(), draft.state().decoding().with(Optional.empty()));
         String condition = purge.beforeMs().map(Maintenance::before).orElse("true")
                 + purge.key()
                         .map(key ->
@@ -75,7 +76,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
     void rewrite() {
         Decoding decoding = draft.state().decoding();
         if (!decoding.columns().needsRewrite()
-                || decoding.obstacle().isPresent()
+                || (decoding.obstacle().isPresent() && !draft.isFirstOfTerm())
                 || Draft.total(draft.current(), SnapshotSummary.TOTAL_FILE_SIZE_PROP) > settings.maxRewriteBytes())
             return;
         List<LiveFile> old = draft.liveFiles(_ -> true);
@@ -93,7 +94,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
                 obstacle = "an older record cannot be decoded any more: " + undecodable;
                 break;
             }
-            Columns needed = findings.evolution().result();
+            Columns needed = findings.evolution().resultOfAll();
             if (needed.equals(columns) && !findings.hasLosses()) {
                 draft.set(
                         draft.state().progress(),
@@ -106,9 +107,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
             }
             columns = needed.equals(columns) ? columns.freezing(findings.misfits()) : needed;
         }
-        draft.set(
-                draft.state().progress(),
-                new Decoding(decoding.columns(), decoding.bases(), decoding.errorRecords(), Optional.of(obstacle)));
+        draft.set(draft.state().progress(), decoding.with(Optional.of(obstacle)));
         draft.addSnapshot(draft.table().newAppend());
     }
 

@@ -3,10 +3,9 @@ package io.chronik.sql.iceberg.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Chooses the files to merge. Only files of a similar size are, so a row is written again at most four times. Pure.
+/// Chooses the files to merge. Only files of a similar size are, so a row is rarely written again. Pure.
 final class Merges {
     private static final int MIN_FILES = 8;
     private static final int MAX_FILES = 64;
@@ -19,18 +18,16 @@ final class Merges {
         return isSparse(file) || (!file.isForeign() && sizeClass(file) < SIZE_CLASSES.size());
     }
 
-    /// The files for the next merge, or none.
-    static List<LiveFile> next(List<LiveFile> candidates) {
-        List<LiveFile> due = candidates.stream()
-                .collect(Collectors.groupingBy(Merges::sizeClass, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .filter(files -> files.size() >= MIN_FILES)
-                .findFirst()
-                .orElseGet(() -> candidates.stream()
-                        .filter(file -> isSparse(file) && sizeClass(file) > 0)
-                        .toList());
-        return due.isEmpty() ? due : groups(due).getFirst();
+    /// The groups to merge now, at most one of each size.
+    static List<List<LiveFile>> due(List<LiveFile> candidates) {
+        return candidates.stream().collect(Collectors.groupingBy(Merges::sizeClass)).values().stream()
+                .map(files -> files.size() >= MIN_FILES
+                        ? files
+                        : files.stream()
+                                .filter(file -> isSparse(file) && sizeClass(file) > 0)
+                                .toList())
+                .flatMap(files -> groups(files).stream().limit(1))
+                .toList();
     }
 
     /// Divides files into groups that each make one file of neighbouring commits.

@@ -101,7 +101,7 @@ public final class TableJob {
             case Job.Sweep _ -> {
                 unused = new Sweep(workspace, files, base).findUnused(job.nowMs());
                 // An external catalog knows no terms. A new snapshot makes it reject a predecessor's late commit.
-                if (job.catalog().isPresent() && !unused.isEmpty() && !hasSnapshotOfTerm(base))
+                if (job.catalog().isPresent() && !unused.isEmpty() && draft.isFirstOfTerm())
                     draft.addSnapshot(draft.table().newAppend());
             }
         }
@@ -110,12 +110,6 @@ public final class TableJob {
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(keys -> workspace.store().call(new StoreCall.DeleteObjects(keys)));
         return result;
-    }
-
-    private boolean hasSnapshotOfTerm(TableMetadata metadata) {
-        return metadata.snapshots().stream()
-                .anyMatch(
-                        snapshot -> job.keys().term().equals(snapshot.summary().get(Draft.TERM)));
     }
 
     private void append(Draft draft, Job.Append append) {

@@ -31,6 +31,15 @@ public final class NestedConverter {
     private TextBuffer out = new TextBuffer(0);
     private int mismatches;
 
+    /// Gives the members of `struct`, the same object as in the converted type, other names in the result.
+    public void rename(Struct struct, List<String> names) {
+        layouts.put(
+                struct,
+                new Layout(
+                        layout(struct).positions(),
+                        names.stream().map(NestedConverter::label).toList()));
+    }
+
     /// Null if the whole value does not fit.
     public byte @Nullable [] convert(DataType type, byte[] in, int start, int end) {
         out = new TextBuffer(end - start + 16);

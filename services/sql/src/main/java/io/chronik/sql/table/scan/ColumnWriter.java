@@ -27,7 +27,7 @@ public final class ColumnWriter {
     private final boolean isScalar;
     private final int memberIndex;
     private final ScalarConverter scalars = new ScalarConverter();
-    private final NestedConverter nested = new NestedConverter();
+    private final NestedConverter nested;
     private final List<Problem> mismatches = new ArrayList<>();
     private final String mismatchReason;
     private boolean isBeyondDouble;
@@ -35,7 +35,12 @@ public final class ColumnWriter {
     private byte @Nullable [][] texts;
 
     /// @param memberIndex of a field in [RecordJson#members]
-    public ColumnWriter(ScanColumn column, int memberIndex) {
+    ColumnWriter(ScanColumn column, int memberIndex) {
+        this(column, memberIndex, new NestedConverter());
+    }
+
+    public ColumnWriter(ScanColumn column, int memberIndex, NestedConverter nested) {
+        this.nested = nested;
         this.column = column;
         this.memberIndex = memberIndex;
         type = column.type();
