@@ -4,7 +4,7 @@
 #
 #   testing/integration-tests/ecosystem.sh           all of them
 #   testing/integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
-#                                            mirrormaker spring share-consumers share-tools debezium public-data
+#                                            mirrormaker spring share-consumers share-tools debezium public-data spark
 #   testing/integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
@@ -12,7 +12,7 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 [ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams streams-groups connect mirrormaker spring \
-  share-consumers share-tools debezium public-data
+  share-consumers share-tools debezium public-data spark
 clients=io.chronik.it.files.ClientTransactionsTest
 words=io.chronik.it.streams.WordCountTest
 tests=()
@@ -31,6 +31,7 @@ for name in "$@"; do
     migration) tests+=(--select-class=io.chronik.it.link.MigrationUnderLoadTest) ;;
     debezium) tests+=(--select-class=io.chronik.it.sql.DebeziumTest) ;;
     public-data) tests+=(--select-class=io.chronik.it.sql.PublicDataTest) ;;
+    spark) tests+=(--select-class=io.chronik.it.iceberg.SparkTest) ;;
     spring) tests+=(--select-class=io.chronik.it.spring.LedgerTest) ;;
     share-consumers) tests+=(--select-class=io.chronik.it.files.ClientQueuesTest) ;;
     share-tools) tests+=(--select-class=io.chronik.it.tools.ShareToolsTest) ;;

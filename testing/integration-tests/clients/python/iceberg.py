@@ -1,0 +1,89 @@
+"""pyiceberg reads a node's tables through its catalog; see ../README.md."""
+
+import json
+import os
+import sys
+from collections import Counter
+
+import numpy
+from pyarrow import parquet
+from pyiceberg.catalog import load_catalog
+
+PROPERTIES = json.loads(os.environ["CATALOG"])
+catalog = load_catalog("kafka", **PROPERTIES)
+
+
+def load(name):
+    return catalog.load_table(("chronik", name))
+
+
+def end_offsets(snapshot):
+    pairs = snapshot.summary["chronik.offsets"].split(",") if snapshot else []
+    return dict(map(int, pair.split(":")) for pair in pairs if pair)
+
+
+def read_file(table, path, columns=None):
+    with table.io.new_input(path).open() as file:
+        return parquet.ParquetFile(file).read(columns)
+
+
+def as_text(value):
+    match value:
+        case None:
+            return None
+        case dict():
+            return {name: as_text(each) for name, each in value.items()}
+        case list() | tuple():
+            return [as_text(each) for each in value]
+        case bytes():
+            return "\\x" + value.hex()
+    return str(value)
+
+
+def rows(*names):
+    print(json.dumps({name: as_text(load(name).scan().to_arrow().to_pylist()) for name in names}))
+
+
+def snapshots(name, committed_file):
+    partitions, offsets, numbers = numpy.fromfile(committed_file, ">i8").reshape(-1, 3).T
+    number_at = numpy.full((partitions.max() + 1, offsets.max() + 1), -1)
+    number_at[partitions, offsets] = numbers
+    table = load(name)
+
+    def positions(records):
+        at = records["_kafka_partition"].to_numpy(), records["_offset"].to_numpy()
+        wrong = number_at[at] != records["n"].to_numpy()
+        assert not wrong.any(), f"rows that were not committed: {records.filter(wrong)[:5].to_pylist()}"
+        return at
+
+    def compare(what, counts, expected):
+        wrong = counts != expected
+        assert not wrong.any(), f"{what} has {numpy.argwhere(wrong)[:5].tolist()} {counts[wrong][:5]} times"
+
+    # Files never change, so only those that a snapshot adds or removes are read.
+    columns = ["_kafka_partition", "_offset", "n"]
+    counts = numpy.zeros(number_at.shape, numpy.int16)
+    files, ends, parent = Counter(), {}, None
+    for snapshot in sorted(table.snapshots(), key=lambda each: each.sequence_number):
+        assert snapshot.parent_snapshot_id == parent, f"the history has a gap before {snapshot}"
+        tasks = list(table.scan(snapshot_id=snapshot.snapshot_id).plan_files())
+        assert not any(task.delete_files for task in tasks), f"{snapshot} deletes rows"
+        next_files, next_ends = Counter(task.file.file_path for task in tasks), end_offsets(snapshot)
+        assert all(next_ends[each] >= end for each, end in ends.items()), f"{next_ends} follows {ends}"
+        for step, paths in ((1, next_files - files), (-1, files - next_files)):
+            for path in paths.elements():
+                numpy.add.at(counts, positions(read_file(table, path, columns)), numpy.int16(step))
+        files, ends, parent = next_files, next_ends, snapshot.snapshot_id
+        expected = number_at >= 0
+        for partition, is_expected in enumerate(expected):
+            is_expected[ends.get(partition, 0) :] = False
+        compare(f"{snapshot}, which ends at {ends},", counts, expected)
+
+    counts.fill(0)
+    numpy.add.at(counts, positions(table.scan(selected_fields=tuple(columns)).to_arrow()), numpy.int16(1))
+    compare("a scan", counts, number_at >= 0)
+    print(json.dumps(Counter(each.summary.operation.value for each in table.snapshots())))
+
+
+if __name__ == "__main__":
+    {"rows": rows, "snapshots": snapshots}[sys.argv[1]](*sys.argv[2:])
