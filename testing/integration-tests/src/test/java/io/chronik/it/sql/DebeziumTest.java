@@ -2,7 +2,10 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.it.files.OtherClients;
+import io.chronik.it.iceberg.TableReader;
+import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
@@ -36,7 +39,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class DebeziumTest {
     private static final Path PAGE = Path.of("../../docs/debezium.md");
-    private static final String LATEST = "latest.\"shop.public.items\"";
+    private static final String TOPIC = "shop.public.items";
+    private static final String LATEST = "latest.\"" + TOPIC + "\"";
 
     /// A type, and values of it.
     private static final List<List<String>> COLUMNS = List.of(
@@ -77,7 +81,7 @@ class DebeziumTest {
     private final SqlNode node = new SqlNode();
 
     @Test
-    void theLatestRecordsEqualTheTable() throws Exception {
+    void theLatestRecordsAndTheIcebergTableEqualTheSourceTable() throws Exception {
         try (Connection database = DriverManager.getConnection(
                         "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?user=postgres");
                 Statement sql = database.createStatement();
@@ -102,16 +106,16 @@ class DebeziumTest {
                         .ignoreExceptions()
                         .until(() ->
                                 !node.query("SELECT id FROM " + LATEST).rows().isEmpty());
-                change(database, 600);
-                sql.execute("INSERT INTO items (id) VALUES (-1)");
-                SqlNode.eventually(() -> assertThat(node.query("SELECT count(*) FROM " + LATEST + " WHERE id = -1")
-                                .rows())
-                        .as(worker::tail)
-                        .containsExactly("1"));
+                enableIcebergTable();
+                for (int round = 1; round <= 6; round++) {
+                    change(database, 100);
+                    awaitMarker(sql, -round, worker);
+                }
             }
 
             // Then
-            assertThat(differences(database, chronik)).isEmpty();
+            assertThat(differences(database, latestRows(chronik))).isEmpty();
+            assertThat(differences(database, icebergRows())).isEmpty();
             assertThat(node.query("SELECT DISTINCT typeof(c3), typeof(c13), typeof(c14), typeof(c15), typeof(c17) FROM "
                                     + LATEST)
                             .rows())
@@ -173,23 +177,69 @@ class DebeziumTest {
         }
     }
 
-    private static List<String> differences(Connection database, Connection chronik) throws SQLException {
+    private void enableIcebergTable() {
+        try (ManualPage page = ManualPage.of("iceberg.md", directory)) {
+            page.environment("CHRONIK_BOOTSTRAP", node.process().bootstrap())
+                    .replace("enable=true", "enable=true --config chronik.iceberg.commit.interval.ms=200")
+                    .run("mode=latest");
+        }
+    }
+
+    /// Inserts a row, and waits until the Iceberg table has it, and so all earlier changes.
+    private void awaitMarker(Statement sql, int id, Service worker) throws SQLException {
+        sql.execute("INSERT INTO items (id) VALUES (" + id + ")");
+        SqlNode.eventually(() -> assertThat(icebergRows().stream().map(row -> row.get("id")))
+                .as(() -> new TableReader(node.process()).status(TOPIC) + "\n" + worker.tail())
+                .contains(String.valueOf(id)));
+    }
+
+    /// The cells that are not NULL, in PostgreSQL's notation.
+    private List<Map<String, String>> icebergRows() {
+        return new TableReader(node.process())
+                .rows(TOPIC)
+                .path(TOPIC)
+                .valueStream()
+                .map(row -> row.propertyStream()
+                        .filter(cell -> !cell.getValue().isNull())
+                        .collect(Collectors.toMap(Map.Entry::getKey, cell -> literal(cell.getValue()))))
+                .toList();
+    }
+
+    private static String literal(JsonNode cell) {
+        return cell.isArray()
+                ? cell.valueStream().map(JsonNode::toString).collect(Collectors.joining(",", "{", "}"))
+                : cell.asText();
+    }
+
+    private static List<Map<String, String>> latestRows(Connection chronik) throws SQLException {
+        List<Map<String, String>> rows = new ArrayList<>();
+        try (Statement query = chronik.createStatement();
+                ResultSet result = query.executeQuery("SELECT * FROM " + LATEST)) {
+            while (result.next()) {
+                Map<String, String> row = new HashMap<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++)
+                    row.put(result.getMetaData().getColumnName(i), result.getString(i));
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    private static List<String> differences(Connection database, List<Map<String, String>> rows) throws SQLException {
         Map<String, String> types = new HashMap<>(Map.of("large", "text", "stock", "integer"));
         for (int i = 0; i < COLUMNS.size(); i++) types.put("c" + i, type(i));
         List<String> differences = new ArrayList<>();
-        int count = 0;
-        try (Statement query = chronik.createStatement();
-                ResultSet rows = query.executeQuery("SELECT * FROM " + LATEST)) {
-            for (; rows.next(); count++) {
-                for (var column : types.entrySet()) {
-                    String cell = rows.getString(column.getKey());
-                    String condition = "id = %d AND %s IS NOT DISTINCT FROM ?::%s"
-                            .formatted(rows.getInt("id"), column.getKey(), column.getValue());
-                    if (count(database, condition, cell) == 0) differences.add(condition + " with " + cell);
-                }
+        for (Map<String, String> row : rows) {
+            for (var column : types.entrySet()) {
+                String cell = row.get(column.getKey());
+                String condition = "id = %s AND %s IS NOT DISTINCT FROM ?::%s"
+                        .formatted(row.get("id"), column.getKey(), column.getValue());
+                if (count(database, condition, cell) == 0) differences.add(condition + " with " + cell);
             }
         }
-        assertThat(count).isEqualTo(count(database, "?::text IS NULL", null));
+        assertThat(rows.stream().map(row -> row.get("id")))
+                .doesNotHaveDuplicates()
+                .hasSize(count(database, "?::text IS NULL", null));
         return differences;
     }
 
