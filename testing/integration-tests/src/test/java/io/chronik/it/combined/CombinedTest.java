@@ -1,6 +1,7 @@
 package io.chronik.it.combined;
 
 import io.chronik.it.combined.Steps.Step;
+import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import java.util.ArrayList;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Takes steps on three real nodes, and compares all topics, groups and jobs with a model after each. A nightly run
-/// takes all kinds of step in random orders for 30 minutes. `-Dit.seed` repeats a run, and `-Dit.steps=LINK,RECOVER`
-/// takes only those.
+/// Takes steps on three real nodes, and compares all topics, groups, jobs and tables with a model after each. A
+/// nightly run takes all kinds of step in random orders for 30 minutes. `-Dit.seed` repeats a run, and
+/// `-Dit.steps=LINK,RECOVER` takes only those.
 @Tag("chaos")
 class CombinedTest {
     private static final String SAMPLE = "REDRIVE,DELETE_RECORDS,UNDELETE,DISASTER,QUEUE";
@@ -23,6 +24,7 @@ class CombinedTest {
     @Test
     @Timeout(value = 12, unit = TimeUnit.HOURS)
     void clientsSeeWhatTheModelSaysWhereverFeaturesMeet() {
+        OtherClients.install("python");
         long seed = Long.getLong("it.seed", Soak.NIGHTLY ? System.currentTimeMillis() : 1);
         Random random = new Random(seed);
         List<Step> taken = new ArrayList<>();

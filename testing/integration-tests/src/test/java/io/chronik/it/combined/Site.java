@@ -2,6 +2,7 @@ package io.chronik.it.combined;
 
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
+import io.chronik.it.iceberg.TableReader;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -49,6 +50,11 @@ final class Site implements AutoCloseable {
         return cluster.admin();
     }
 
+    TableReader tableReader() {
+        NodeProcess node = cluster.node(1);
+        return bucket.map(server -> new TableReader(node, server)).orElseGet(() -> new TableReader(node));
+    }
+
     private ClusterProcess newCluster(String setting, String value) {
         return ClusterProcess.of(
                 3,
@@ -63,6 +69,7 @@ final class Site implements AutoCloseable {
                 .set("chronik.backup.interval.ms", Long.toString(BACKUP_INTERVAL_MS))
                 .set("chronik.storage.cleanup.interval.ms", "10000")
                 .set("remote.log.manager.task.interval.ms", "500")
+                .set("chronik.sql.nice", "0")
                 .set("auto.create.topics.enable", "false")
                 .set("share.coordinator.state.topic.num.partitions", "2")
                 .set("group.share.min.heartbeat.interval.ms", "500")

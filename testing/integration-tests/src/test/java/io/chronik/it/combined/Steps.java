@@ -51,6 +51,7 @@ final class Steps {
     private final Site site;
     private final Random random;
     private final Jobs jobs;
+    private final Tables tables;
     private Model model = new Model();
     private int count;
 
@@ -58,11 +59,12 @@ final class Steps {
         this.site = site;
         this.random = random;
         this.jobs = new Jobs(site, random);
+        this.tables = new Tables(site);
     }
 
     void begin() {
         site.start();
-        for (Topic topic : Topic.values()) site.create(topic.id(), Model.PARTITIONS, topic.configs());
+        for (Topic topic : Topic.values()) site.create(topic.id(), Model.PARTITIONS, Tables.configs(topic));
         jobs.create();
     }
 
@@ -97,6 +99,7 @@ final class Steps {
         site.start();
         model.check(site.cluster(), site.admin());
         jobs.check();
+        tables.check(model);
     }
 
     private Topic any(Topic... topics) {
@@ -173,6 +176,9 @@ final class Steps {
         inTransaction(() -> {});
         TopicPartition partition = topic.partition(random.nextInt(Model.PARTITIONS));
         long offset = before.log(partition).lastKey();
+        // DeleteRecords does not wait for a table.
+        tables.check(model);
+        tables.onDeleted(partition, model.log(partition).headMap(offset));
         Clients.get(site.admin()
                 .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)))
                 .all());
@@ -200,7 +206,8 @@ final class Steps {
         Instant time = Instant.ofEpochMilli(System.currentTimeMillis());
         site.delete(topic.id());
         model.forget(topic);
-        Map<String, String> configs = new HashMap<>(topic.configs());
+        tables.onRewound(topic);
+        Map<String, String> configs = new HashMap<>(Tables.configs(topic));
         configs.put("retention.ms", "-1");
         site.create(topic.id(), Model.PARTITIONS, configs);
         inTransaction(() -> {});
@@ -269,6 +276,7 @@ final class Steps {
         }
         producer.close(Duration.ZERO);
         site.loseAllDisksAndRestore();
+        tables.onRewound(Topic.values());
         var offsets = Model.offsetsIn(site.admin());
         model = history.stream()
                 .filter(state -> state.offsets.equals(offsets))
