@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.sql.iceberg.columns.Field;
 import io.chronik.sql.iceberg.state.TableSettings;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,24 @@ class TableColumnsTest {
 
     TableColumnsTest(@TempDir Path directory) {
         t = new TestTable(directory);
+    }
+
+    @Test
+    void wideSparseAndHugeValuesNeedLittleMemory(@TempDir Path directory) {
+        IntFunction<String> fields = count ->
+                IntStream.range(0, count).mapToObj(i -> "'f" + i + "':'a'").collect(Collectors.joining(",", "{", "}"));
+        t.commit("{'l':[" + fields.apply(190) + "]}");
+        t.commit(Collections.nCopies(1_000, "{'l':[" + "{'f1':'a'},".repeat(99) + "null]}")
+                .toArray(String[]::new));
+        t.commit("{'n':[" + "1,".repeat(3_000_000) + "1]}");
+        assertThat(t.version().rows()).isEqualTo(1_002);
+        assertThat(t.version().state().decoding().errorRecords()).isOne();
+
+        TestTable wide = new TestTable(directory);
+        wide.commit(IntStream.range(0, 3_000)
+                .mapToObj(i -> fields.apply(i == 0 ? 1_000 : 30))
+                .toArray(String[]::new));
+        assertThat(wide.version().rows()).isEqualTo(3_000);
     }
 
     @Test

@@ -26,9 +26,7 @@ import org.apache.iceberg.io.LocationProvider;
 import org.apache.iceberg.rest.RESTSerializers;
 import org.apache.iceberg.rest.requests.CreateTableRequest;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
-import org.apache.iceberg.rest.responses.ConfigResponse;
 import org.apache.iceberg.rest.responses.ErrorResponse;
-import org.apache.iceberg.rest.responses.LoadTableResponse;
 import org.jspecify.annotations.Nullable;
 
 /// A REST catalog with one table, on loopback. Another engine changes the table through its operations.
@@ -78,7 +76,7 @@ final class TestCatalog implements TableOperations, AutoCloseable {
         switch (exchange.getRequestMethod() + " "
                 + exchange.getRequestURI().getPath().replace("/v1/namespaces/chronik", "")) {
             case "GET /v1/config" -> {
-                return ConfigResponse.builder().build();
+                return Map.of("defaults", Map.of(), "overrides", Map.of());
             }
             case "POST /v1/namespaces" -> {
                 return Map.of("namespace", List.of("chronik"));
@@ -120,7 +118,7 @@ final class TestCatalog implements TableOperations, AutoCloseable {
         }
         return metadata == null
                 ? error(404)
-                : LoadTableResponse.builder().withTableMetadata(current()).build();
+                : Map.of("metadata-location", current().metadataFileLocation(), "metadata", current());
     }
 
     private static ErrorResponse error(int status) {

@@ -207,7 +207,7 @@ final class TestTable implements Surroundings, AutoCloseable {
         return new JobRunner(
                         directory,
                         topics,
-                        new QueryLimits(2, 256 << 20, 1 << 30),
+                        new QueryLimits(2, 200 << 20, 1 << 30),
                         catalog().store())
                 .run(job);
     }

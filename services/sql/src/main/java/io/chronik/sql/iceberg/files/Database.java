@@ -32,12 +32,19 @@ final class Database implements AutoCloseable {
     private static final int MAX_BOUND_CHARS = 64;
     private static final long ROW_GROUP_VALUES = 2_000_000;
 
+    /// What a thread needs for the vectors of one field, and for its row group.
+    private static final long FIELD_BYTES = 192 << 10;
+
+    private static final long THREAD_BYTES = 80 << 20;
+
     /// A Parquet file on the local disk.
     record LocalFile(Path path, long records, Map<Integer, NewFile.ColumnStats> columns) {}
 
     private final DuckDBConnection connection;
+    private final QueryLimits limits;
 
     Database(QueryLimits limits, Path spill) {
+        this.limits = limits;
         Properties options = new Properties();
         options.setProperty("threads", Integer.toString(limits.threads()));
         options.setProperty("memory_limit", limits.memoryBytes() + "B");
@@ -91,8 +98,10 @@ final class Database implements AutoCloseable {
     /// @param select has the `fields` under their names in the table
     LocalFile write(String select, List<Field> fields, Path path) {
 
-        long rowGroup = Math.clamp(
-                ROW_GROUP_VALUES / fields.stream().flatMap(Field::all).count(), 2_048, 122_880);
+        long fieldCount = fields.stream().flatMap(Field::all).count();
+        execute("SET threads = "
+                + Math.clamp(limits.memoryBytes() / (THREAD_BYTES + fieldCount * FIELD_BYTES), 1, limits.threads()));
+        long rowGroup = Math.clamp(ROW_GROUP_VALUES / fieldCount, 2_048, 122_880);
         String copy = "COPY (" + select + ") TO " + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
@@ -131,8 +140,13 @@ final class Database implements AutoCloseable {
     }
 
     static Failure failure(Exception cause) {
+        if (cause instanceof Failure known) return known;
+        String message = String.valueOf(cause.getMessage());
         return new Failure(
-                String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
+                message.contains("Out of Memory")
+                        ? "DuckDB needs more memory or temporary space; raise chronik.sql.memory.bytes or chronik.sql.spill.bytes"
+                        : message.lines().findFirst().orElse(""),
+                cause);
     }
 
     @Override

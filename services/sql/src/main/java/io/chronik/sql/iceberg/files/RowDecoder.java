@@ -34,6 +34,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     private static final long MAX_TIMESTAMP_MS = 253_402_300_799_999L;
     private static final long MAX_CHUNK_BYTES = 2 << 20;
+    private static final long CELL_BYTES = 16;
+    private static final long MAX_VALUE_CELLS = 1_000_000;
     private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
     private static final String UNDECODABLE = "The value cannot be decoded: ";
     private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
@@ -54,6 +56,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final Findings findings;
     private final List<ScanColumn> columns;
     private final ColumnWriter[] writers;
+    private final long fieldCount;
+    private final NestedConverter nested = new NestedConverter(MAX_VALUE_CELLS);
     private final RecordJson json;
     private final RecordJson declared;
     private final Set<ValueSchema> schemas = new HashSet<>();
@@ -63,7 +67,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     RowDecoder(Batches batches, Columns table, Findings findings) {
         this.batches = batches;
-        NestedConverter nested = new NestedConverter();
+        fieldCount = table.all().stream().flatMap(Field::all).count();
         columns = scanColumns(table, field -> field.dataType(Field::name, nested::rename));
         this.findings = findings;
         List<String> members = ScanColumn.fieldNames(columns.subList(TYPED, columns.size()));
@@ -125,6 +129,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private long write(int row, Batches.Batch from) {
         RecordCursor record = from.record();
         error.setLength(0);
+        long cellsBefore = nested.convertedCells();
         writers[PARTITION].setLong(row, from.partition());
         writers[OFFSET].setLong(row, from.offset());
         writeTimestamp(row, from);
@@ -143,7 +148,10 @@ final class RowDecoder implements DuckDBTableFunctionState {
         writeRaw(RAW, row, shown, record.array(), record.valueStart(), record.valueLength());
         writeRaw(RAW_KEY, row, key, record.array(), record.keyStart(), record.keyLength());
         if (!error.isEmpty()) writers[ERROR].setText(row, error.toString().getBytes(UTF_8));
-        return setText(VALUE, row, shown) + setText(KEY, row, key) + setText(HEADERS, row, from.headers());
+        return CELL_BYTES * (fieldCount + nested.convertedCells() - cellsBefore)
+                + setText(VALUE, row, shown)
+                + setText(KEY, row, key)
+                + setText(HEADERS, row, from.headers());
     }
 
     private void writeRaw(int column, int row, byte @Nullable [] shown, byte[] in, int start, int length) {

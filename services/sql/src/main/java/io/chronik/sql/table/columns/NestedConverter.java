@@ -24,12 +24,30 @@ public final class NestedConverter {
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
     /// @param labels each member's name as a JSON string, with a colon
-    private record Layout(MemberPositions positions, List<byte[]> labels) {}
+    /// @param width the cells of one value, without those of its lists and maps
+    private record Layout(MemberPositions positions, List<byte[]> labels, int width) {}
 
     private final ScalarConverter scalars = new ScalarConverter();
     private final IdentityHashMap<Struct, Layout> layouts = new IdentityHashMap<>();
     private TextBuffer out = new TextBuffer(0);
     private int mismatches;
+    private final long maxCells;
+    private long cells;
+    private long convertedCells;
+
+    public NestedConverter() {
+        this(Long.MAX_VALUE);
+    }
+
+    /// @param maxCells a value with more does not fit
+    public NestedConverter(long maxCells) {
+        this.maxCells = maxCells;
+    }
+
+    /// The elements and fields of all results so far. DuckDB needs memory for each, also if it is NULL.
+    public long convertedCells() {
+        return convertedCells;
+    }
 
     /// Gives the members of `struct`, the same object as in the converted type, other names in the result.
     public void rename(Struct struct, List<String> names) {
@@ -37,14 +55,21 @@ public final class NestedConverter {
                 struct,
                 new Layout(
                         layout(struct).positions(),
-                        names.stream().map(NestedConverter::label).toList()));
+                        names.stream().map(NestedConverter::label).toList(),
+                        fieldCount(struct)));
     }
 
     /// Null if the whole value does not fit.
     public byte @Nullable [] convert(DataType type, byte[] in, int start, int end) {
         out = new TextBuffer(end - start + 16);
         mismatches = 0;
+        cells = 0;
         write(type, in, start, end);
+        if (cells > maxCells) {
+            mismatches++;
+            return null;
+        }
+        convertedCells += cells;
         byte[] json = out.toArray();
         return json[0] == 'n' ? null : json;
     }
@@ -61,7 +86,9 @@ public final class NestedConverter {
             writeScalar(type, in, start, end);
         } else if (type instanceof ListOf list && in[start] == '[') {
             out.append('[');
+            int width = width(list.element());
             JsonScanner.forEachElement(in, start, end, (from, to) -> {
+                cells += width;
                 write(list.element(), in, from, to);
                 out.append(',');
             });
@@ -99,6 +126,7 @@ public final class NestedConverter {
     private void writeMap(MapOf map, byte[] in, int start, int end) {
         Map<String, int[]> entries = new LinkedHashMap<>();
         JsonScanner.forEachMember(in, start, end, (key, from, to) -> entries.put(key, new int[] {from, to}));
+        cells += entries.size() * (1L + width(map.value()));
         out.append('{');
         entries.forEach((key, span) -> {
             out.append(label(key));
@@ -106,6 +134,21 @@ public final class NestedConverter {
             out.append(',');
         });
         out.close('}');
+    }
+
+    private int width(DataType type) {
+        return type instanceof Struct struct
+                ? layouts.computeIfAbsent(struct, NestedConverter::layout).width()
+                : 1;
+    }
+
+    private static int fieldCount(DataType type) {
+        return type instanceof Struct struct
+                ? 1
+                        + struct.members().stream()
+                                .mapToInt(member -> fieldCount(member.type()))
+                                .sum()
+                : 1;
     }
 
     private void writeMismatch() {
@@ -117,7 +160,8 @@ public final class NestedConverter {
         List<String> names = struct.members().stream().map(Member::name).toList();
         return new Layout(
                 new MemberPositions(names, List.of(), _ -> true),
-                names.stream().map(NestedConverter::label).toList());
+                names.stream().map(NestedConverter::label).toList(),
+                fieldCount(struct));
     }
 
     private static byte[] label(String name) {
