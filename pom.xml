@@ -211,6 +211,8 @@
           <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- Without it, javac warns about some of Iceberg's classes. -->
+      <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>2.12.3</version></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version></dependency>
       <dependency>
         <groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version>

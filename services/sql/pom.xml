@@ -26,6 +26,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
     <!-- The jars differ only in their native library. A child loads the one for its platform. -->

@@ -107,7 +107,7 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                                 "The table is behind its topic, and may still get such rows. Purge it again later.");
                     if (!tables.committerOf(source)
                             .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key())))
-                        warnings.add("No row has matched.");
+                        warnings.add("No current row has matched.");
                 }
                 case IcebergRequest.DropTable _ -> tables.committerOf(source).drop(change.table(), source);
             }
