@@ -2,6 +2,7 @@ package io.chronik.sql.iceberg.node;
 
 import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
+import io.chronik.host.isolation.Causes;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.commit.Schedule;
@@ -25,6 +26,8 @@ final class TableTask {
     private static final Logger LOG = LoggerFactory.getLogger(TableTask.class);
     private static final long REPORTED_AFTER_MS = 30_000;
 
+    private static final long SLOW_ROUND_MS = 180_000;
+
     private record Problem(String reason, boolean stopsTable, long sinceMs) {}
 
     private final Committer committer;
@@ -34,6 +37,7 @@ final class TableTask {
     private volatile Assignment assignment;
     private volatile Map<Integer, LeaderLog> logs = Map.of();
     private volatile @Nullable Problem problem;
+    private volatile long polledMs = steadyMs();
 
     TableTask(Assignment assignment, Committer committer, TableLogs leaders) {
         this.assignment = assignment;
@@ -46,6 +50,7 @@ final class TableTask {
         if (!now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new Schedule();
         assignment = now;
         long startMs = steadyMs();
+        polledMs = startMs;
         Progress progress =
                 committer.version().map(version -> version.state().progress()).orElse(Progress.NONE);
         boolean hasNews = askLeaders().values().stream()
@@ -67,6 +72,9 @@ final class TableTask {
                             .replaceFirst("\\.$", ""),
                     e instanceof TableStopped,
                     startMs);
+        } catch (RuntimeException e) {
+            // One table must not disable the others.
+            onFailure(Causes.describe(e), false, startMs);
         }
         return true;
     }
@@ -114,8 +122,14 @@ final class TableTask {
     }
 
     TableStatus status(Map<Integer, LeaderLog> found) {
-        Optional<TableVersion> version = committer.version();
-        Optional<Problem> now = Optional.ofNullable(problem);
+        // Just after the name has changed, the committer still has the former table.
+        Optional<TableVersion> version = committer
+                .version()
+                .filter(known -> known.state()
+                        .source()
+                        .location()
+                        .endsWith("/" + assignment.settings().table()));
+        Optional<Problem> now = currentProblem();
         Progress progress = version.map(TableVersion::state)
                 .filter(state ->
                         state.source().topicId().equals(assignment.topic().id()))
@@ -136,7 +150,7 @@ final class TableTask {
     Stream<String> findings(long nowMs) {
         String subject = "The Iceberg table of the topic " + assignment.topic().name();
         return Stream.concat(
-                Stream.ofNullable(problem)
+                currentProblem().stream()
                         .filter(each -> each.stopsTable() || steadyMs() - each.sinceMs() >= REPORTED_AFTER_MS)
                         .map(each -> subject + (each.stopsTable() ? " is stopped: " : " is failing: ") + each.reason()
                                 + ". Retention waits for it."),
@@ -144,6 +158,17 @@ final class TableTask {
                         .map(version -> version.state().progress())
                         .filter(progress -> nowMs - progress.missedMs() < TimeUnit.DAYS.toMillis(1))
                         .map(progress -> subject + " has a gap: " + TableReports.missed(progress)));
+    }
+
+    private Optional<Problem> currentProblem() {
+        long sinceMs = polledMs;
+        return Optional.ofNullable(problem)
+                .or(() -> steadyMs() - sinceMs < SLOW_ROUND_MS
+                        ? Optional.empty()
+                        : Optional.of(new Problem(
+                                "no commit has ended for minutes; it may wait for a rewrite, a slow store or a leader",
+                                false,
+                                sinceMs)));
     }
 
     private static long steadyMs() {

@@ -59,7 +59,7 @@ final class RestVersions implements Versions {
     public Optional<TableMetadata> load() {
         try {
             return Optional.of(use(catalog.loadTable(session, name)));
-        } catch (NoSuchTableException | NoSuchNamespaceException _) {
+        } catch (NoSuchTableException | NoSuchNamespaceException missing) {
             return Optional.empty();
         }
     }
