@@ -6,6 +6,7 @@ import sys
 from collections import Counter
 
 import numpy
+import pyarrow
 from pyarrow import parquet
 from pyiceberg.catalog import load_catalog
 
@@ -27,21 +28,28 @@ def read_file(table, path, columns=None):
         return parquet.ParquetFile(file).read(columns)
 
 
-def as_text(value):
-    match value:
-        case None:
+def as_text(cell):
+    match cell:
+        case _ if not cell.is_valid:
             return None
-        case dict():
-            return {name: as_text(each) for name, each in value.items()}
-        case list() | tuple():
-            return [as_text(each) for each in value]
-        case bytes():
-            return "\\x" + value.hex()
-    return str(value)
+        case pyarrow.StructScalar():
+            return {name: as_text(each) for name, each in cell.items()}
+        case pyarrow.ListScalar():
+            return [as_text(each) for each in cell.values]
+        # Iceberg has no infinite dates and times, so a table has the largest number of the type.
+        case pyarrow.Date32Scalar() | pyarrow.TimestampScalar() if (
+            abs(cell.value) == 2 ** (cell.type.bit_width - 1) - 1
+        ):
+            return "infinity" if cell.value > 0 else "-infinity"
+    value = cell.as_py()
+    return "\\x" + value.hex() if isinstance(value, bytes) else str(value)
 
 
 def rows(*names):
-    print(json.dumps({name: as_text(load(name).scan().to_arrow().to_pylist()) for name in names}))
+    tables = {name: load(name).scan().to_arrow().to_batches() for name in names}
+    print(
+        json.dumps({name: [as_text(row) for each in tables[name] for row in each.to_struct_array()] for name in names})
+    )
 
 
 def snapshots(name, committed_file):

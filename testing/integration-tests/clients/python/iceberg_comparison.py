@@ -2,7 +2,6 @@
 
 import io
 import itertools
-import json
 import os
 import re
 import subprocess
@@ -12,13 +11,13 @@ from collections import defaultdict
 from datetime import datetime
 from datetime import time as time_of_day
 from decimal import Decimal
-from urllib.request import Request, urlopen
+from urllib.request import urlopen
 
 from confluent_kafka import Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 from confluent_kafka.schema_registry import SchemaRegistryClient
 from confluent_kafka.serialization import MessageField, SerializationContext
-from pyarrow import parquet
+from pyarrow import compute, parquet
 from pyiceberg.catalog import load_catalog
 
 from iceberg import PROPERTIES, catalog, end_offsets, load
@@ -62,16 +61,15 @@ def spark():
     return read
 
 
-def sql(topic, condition):
+def sql(topic, conditions):
+    """Yields each condition with its rows."""
     table = f"latest.{topic}" if topic == LATEST else f'"{topic}"'
-    query = f"SELECT * RENAME (_partition AS _kafka_partition) FROM {table} WHERE {as_sql(condition)}"
-    if condition == "true":
-        file = subprocess.check_output([*chronik, "sql", "-b", bootstrap, "-o", "parquet", query])
-    else:
-        # The same engine, without starting a JVM for each filter.
-        body = json.dumps({"query": query, "format": "parquet"}).encode()
-        file = urlopen(Request(f"{URL}/v1/sql", body, {"Content-Type": "application/json"})).read()
-    return parquet.ParquetFile(io.BytesIO(file)).read()
+    matches = ", ".join(map(as_sql, conditions))
+    query = f"SELECT * RENAME (_partition AS _kafka_partition), [{matches}] AS matches FROM {table}"
+    file = subprocess.check_output([*chronik, "sql", "-b", bootstrap, "-o", "parquet", "-f", "-"], input=query.encode())
+    rows = parquet.ParquetFile(io.BytesIO(file)).read()
+    for index, condition in enumerate(conditions):
+        yield condition, rows.drop_columns("matches").filter(compute.list_element(rows["matches"], index))
 
 
 def create_topics():
@@ -133,8 +131,8 @@ def by_position(table):
     return sorted(((row["_kafka_partition"], row["_offset"]), row) for row in table.to_pylist())
 
 
-def differences(topic, condition):
-    expected, actual = by_position(sql(topic, condition)), by_position(read(topic, condition))
+def differences(topic, condition, rows):
+    expected, actual = by_position(rows), by_position(read(topic, condition))
     assert expected, f"{condition} selects nothing of {topic}"
     if [at for at, _ in expected] != [at for at, _ in actual]:
         yield f"rows {[at for at, _ in actual]}, but SQL has {[at for at, _ in expected]}"
@@ -149,11 +147,15 @@ def differences(topic, condition):
 
 
 def compare(stage, version):
-    queries = [(topic, each) for topic in FILTERS for each in itertools.chain(["true"], *FILTERS[topic][:version])]
+    queries = [
+        (topic, *each)
+        for topic in FILTERS
+        for each in sql(topic, ["true", *itertools.chain(*FILTERS[topic][:version])])
+    ]
     found = [
         f"{stage}: {topic} where {condition!a:.60}: {difference}"
-        for topic, condition in queries
-        for difference in itertools.islice(differences(topic, condition), 3)
+        for topic, condition, rows in queries
+        for difference in itertools.islice(differences(topic, condition, rows), 3)
     ]
     assert not found, "\n".join(found)
     print(f"{stage}: {len(queries)} queries agree")

@@ -84,7 +84,8 @@ class IcebergChaosTest {
                 List<Fault> faults = faults();
                 for (int i = 0; i < faults.size(); i++) {
                     long startMs = System.currentTimeMillis();
-                    awaitCommit(1);
+                    // The other faults hit a table that may still be recovering.
+                    if (i % 3 == 0) awaitCommit(1);
                     load.aimAt((i + 1L) * RECORDS / faults.size());
                     Pace.park(random.nextLong(1_500_000_000));
                     inject(faults.get(i));

@@ -11,9 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("files")
 class PyicebergTest extends ReaderTestBase {
+    /// In the normal check, [IcebergChaosTest] reads from a bucket.
+    @Test
+    @Tag("nightly")
+    @Override
+    void theTablesInABucketEqualTheTopics() {
+        super.theTablesInABucketEqualTheTopics();
+    }
+
     @Override
     String engine() {
         return "pyiceberg";

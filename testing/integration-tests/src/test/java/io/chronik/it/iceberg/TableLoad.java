@@ -87,7 +87,7 @@ final class TableLoad implements AutoCloseable {
                     out.writeLong(at.offset());
                     out.writeLong(count++);
                 }
-                Pace.park(100_000_000);
+                Pace.park(count < target ? 50_000_000 : 400_000_000);
             }
         }
         return count;

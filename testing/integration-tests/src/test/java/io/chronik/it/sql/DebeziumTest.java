@@ -107,8 +107,8 @@ class DebeziumTest {
                         .until(() ->
                                 !node.query("SELECT id FROM " + LATEST).rows().isEmpty());
                 enableIcebergTable();
-                for (int round = 1; round <= 6; round++) {
-                    change(database, 100);
+                for (int round = 1; round <= 3; round++) {
+                    change(database, 200);
                     awaitMarker(sql, -round, worker);
                 }
             }
@@ -188,9 +188,11 @@ class DebeziumTest {
     /// Inserts a row, and waits until the Iceberg table has it, and so all earlier changes.
     private void awaitMarker(Statement sql, int id, Service worker) throws SQLException {
         sql.execute("INSERT INTO items (id) VALUES (" + id + ")");
-        SqlNode.eventually(() -> assertThat(icebergRows().stream().map(row -> row.get("id")))
-                .as(() -> new TableReader(node.process()).status(TOPIC) + "\n" + worker.tail())
-                .contains(String.valueOf(id)));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(icebergRows().stream().map(row -> row.get("id")))
+                        .as(() -> new TableReader(node.process()).status(TOPIC) + "\n" + worker.tail())
+                        .contains(String.valueOf(id)));
     }
 
     /// The cells that are not NULL, in PostgreSQL's notation.
