@@ -13,6 +13,7 @@ import io.chronik.objectstore.request.Requests;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -41,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// moved.
 /// Every request then fails. Otherwise objects would be written below the mount point, and be hidden by the next mount.
 public final class DirectoryStore implements ObjectStore {
+    private static final long SYNC_BYTES = 2 << 20;
     private static final String INCOMPLETE = ".incomplete";
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
     private static final int PAGE = 1000;
@@ -189,8 +191,7 @@ public final class DirectoryStore implements ObjectStore {
             try (InputStream in = new ContentStream(content, request);
                     FileChannel out =
                             FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                in.transferTo(Channels.newOutputStream(out));
-                out.force(true);
+                copyDurably(in, out);
             }
             request.checkWanted();
             requireSameDirectory(request);
@@ -205,6 +206,21 @@ public final class DirectoryStore implements ObjectStore {
             sync(directory);
         }
         return file;
+    }
+
+    /// Syncs in steps, because one large fsync would stall the logs if they are on the same disk.
+    private static void copyDurably(InputStream in, FileChannel file) throws IOException {
+        OutputStream out = Channels.newOutputStream(file);
+        byte[] buffer = new byte[64 << 10];
+        long unsyncedBytes = 0;
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            out.write(buffer, 0, count);
+            unsyncedBytes += count;
+            if (unsyncedBytes < SYNC_BYTES) continue;
+            file.force(false);
+            unsyncedBytes = 0;
+        }
+        file.force(true);
     }
 
     /// A concurrent delete may remove the target's directory while it is still empty.
