@@ -106,20 +106,24 @@ final class Database implements AutoCloseable {
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
                 + ids(fields) + "})";
-        return query(copy, result -> {
-            if (!result.next()) throw new Failure("DuckDB has written no file");
-            Map<?, ?> all = (Map<?, ?>) result.getObject("column_statistics");
-            Map<Integer, NewFile.ColumnStats> columns = new TreeMap<>();
-            for (int i = 0; i < Math.min(fields.size(), MAX_STATS_COLUMNS); i++) {
-                if (fields.get(i).children().isEmpty()
-                        && all.get(SqlNames.quoted(fields.get(i).label())) instanceof Map<?, ?> stats
-                        && stats.get("null_count") instanceof String nulls)
-                    columns.put(
-                            fields.get(i).id(),
-                            new NewFile.ColumnStats(Long.parseLong(nulls), bound(stats, "min"), bound(stats, "max")));
-            }
-            return new LocalFile(path, result.getLong("count"), columns);
-        });
+        try (var _ = new Writeback(path)) {
+            return query(copy, result -> describe(result, fields, path));
+        }
+    }
+
+    private static LocalFile describe(ResultSet result, List<Field> fields, Path path) throws SQLException {
+        if (!result.next()) throw new Failure("DuckDB has written no file");
+        Map<?, ?> all = (Map<?, ?>) result.getObject("column_statistics");
+        Map<Integer, NewFile.ColumnStats> columns = new TreeMap<>();
+        for (int i = 0; i < Math.min(fields.size(), MAX_STATS_COLUMNS); i++) {
+            if (fields.get(i).children().isEmpty()
+                    && all.get(SqlNames.quoted(fields.get(i).label())) instanceof Map<?, ?> stats
+                    && stats.get("null_count") instanceof String nulls)
+                columns.put(
+                        fields.get(i).id(),
+                        new NewFile.ColumnStats(Long.parseLong(nulls), bound(stats, "min"), bound(stats, "max")));
+        }
+        return new LocalFile(path, result.getLong("count"), columns);
     }
 
     private static Optional<String> bound(Map<?, ?> stats, String name) {
