@@ -139,12 +139,14 @@ class TableCommitsTest {
         t.topic = first;
         assertThatThrownBy(() -> t.commit("{'n':1}")).hasMessageContaining("ahead of the log");
         assertThatThrownBy(() -> t.commit("{'n':7}", "{'n':8}")).hasMessageContaining("ahead of the log");
+        t.topics.deleteBefore("t", 0, 2);
+        assertThatThrownBy(t::round).hasMessageContaining("ahead of the log");
         assertThat(t.rows("n")).containsExactly("1", "2");
 
         t.committer.drop("t", t.version().state().source());
         assertThat(t.objects("/tables/")).isEmpty();
         t.round();
-        assertThat(t.rows("n")).containsExactly("1", "7", "8");
+        assertThat(t.rows("n")).containsExactly("8");
     }
 
     @Test

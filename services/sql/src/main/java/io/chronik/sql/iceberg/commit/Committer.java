@@ -83,6 +83,7 @@ public final class Committer {
                 version = table.apply(settings, append);
                 hasAppendFailed = false;
             }
+            intake.progress().requireContinuedBy(found.values());
             if (mayReplaceFiles) version = table.apply(settings, new Job.Maintain());
             if (!hasNews && problem.isEmpty()) sweep(table, settings);
             return new Outcome(

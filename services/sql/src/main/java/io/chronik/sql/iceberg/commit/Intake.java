@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Has the leaders write the records that a table lacks, all with the same columns.
 ///
@@ -39,11 +40,12 @@ record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableState s
         Columns known = state.decoding().columns();
         Columns columns = known.stored().isEmpty() ? survey(parts, true) : known;
         List<Written> written = node.write(write(parts, columns));
-        for (Written each : written) {
-            for (int partition : each.truncated())
-                throw Progress.truncated(
-                        partition, start.of(log(partition)).last().orElseThrow().offset());
-        }
+        Map<Integer, Position> diverged = written.stream()
+                .flatMap(each -> each.truncated().stream())
+                .collect(Collectors.toMap(
+                        partition -> partition,
+                        partition -> start.of(log(partition)).diverged()));
+        if (!diverged.isEmpty()) return new Result(List.of(), start.with(diverged), state.decoding(), Optional.empty());
         Optional<String> problem = problemIn(written);
         if (written.stream().anyMatch(Written::needsColumns)) {
             List<Write.Part> read = written.stream()

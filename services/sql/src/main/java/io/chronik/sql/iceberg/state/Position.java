@@ -24,6 +24,11 @@ public record Position(
         return originOffset >= log.highWatermark() || (originEpoch >= 0 && log.epochAt(originOffset) > originEpoch);
     }
 
+    /// Ahead of every log, so that the table stays stopped when the record that showed it has gone.
+    public Position diverged() {
+        return new Position(endOffset, Long.MAX_VALUE, originEpoch, last, compactedEnd);
+    }
+
     /// How many offsets were deleted or compacted before the table had them.
     public long missedIn(LeaderLog log) {
         long start = Math.max(endOffset, log.startOffset());

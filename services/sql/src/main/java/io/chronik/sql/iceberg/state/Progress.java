@@ -22,11 +22,11 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
     /// @param needsAll whether a missed record could leave a wrong row
     /// @throws TableStopped if a log does not continue the table
     public Progress following(Collection<LeaderLog> logs, boolean needsAll, long nowMs) {
+        requireContinuedBy(logs);
         Map<Integer, Position> next = new TreeMap<>(positions);
         long missed = 0;
         for (LeaderLog log : logs) {
             Position position = of(log);
-            if (position.isAheadOf(log)) throw truncated(log.partition(), position.originOffset());
             missed += position.missedIn(log);
             if (needsAll && missed > 0)
                 throw TableStopped.diverged(
@@ -37,9 +37,12 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
         return new Progress(next, missedOffsets + missed, missed > 0 ? nowMs : missedMs);
     }
 
-    public static TableStopped truncated(int partition, long offset) {
-        return TableStopped.diverged("the table is ahead of the log: partition " + partition
-                + " was truncated or restored, and no longer has the record that was at offset " + offset);
+    public void requireContinuedBy(Collection<LeaderLog> logs) {
+        for (LeaderLog log : logs) {
+            if (of(log).isAheadOf(log))
+                throw TableStopped.diverged("the table is ahead of the log: partition " + log.partition()
+                        + " was truncated or restored after the table had read it up to offset " + of(log).endOffset());
+        }
     }
 
     public Progress with(Map<Integer, Position> advanced) {
