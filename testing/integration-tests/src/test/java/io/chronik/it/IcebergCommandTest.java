@@ -34,7 +34,9 @@ class IcebergCommandTest {
         NODE.set("chronik.storage.url", "file://" + DIRECTORY.resolve("store"))
                 .set("chronik.sql.nice", "0")
                 .start();
-        assertThat(outputOf("iceberg status")).contains("no Iceberg tables");
+        // Until the node has claimed its store, it cannot tell.
+        await("the list of tables")
+                .untilAsserted(() -> assertThat(outputOf("iceberg status")).contains("no Iceberg tables"));
     }
 
     @AfterAll
