@@ -18,6 +18,7 @@ class PyicebergTest extends ReaderTestBase {
     /// In the normal check, [IcebergChaosTest] reads from a bucket.
     @Test
     @Tag("nightly")
+    @SuppressWarnings("JUnitMethodInvoked") // The override only adds the tag.
     @Override
     void theTablesInABucketEqualTheTopics() {
         super.theTablesInABucketEqualTheTopics();
