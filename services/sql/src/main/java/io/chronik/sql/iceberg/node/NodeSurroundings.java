@@ -12,6 +12,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.objectstore.ClaimedStore;
+import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.WallClock;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.Job;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /// Connects committers to the store, the child and the other nodes.
@@ -38,6 +40,9 @@ final class NodeSurroundings implements Surroundings {
             900_000,
             1);
 
+    private static final long CLAIM_WAIT_NS = TimeUnit.SECONDS.toNanos(15);
+
+    private final long builtNs = System.nanoTime();
     private final ServiceCluster cluster;
     private final ChildJobs child;
 
@@ -57,7 +62,14 @@ final class NodeSurroundings implements Surroundings {
                 ? Optional.empty()
                 : cluster.replicas()
                         .remoteStorageAs(ClaimedStore.class)
-                        .map(store -> new StoreCatalog(new NodeStore(store)));
+                        .map(store -> new StoreCatalog(new NodeStore(() -> awaitClaim(store))));
+    }
+
+    /// A node that has just started needs a moment to confirm its claim.
+    private Optional<ObjectStore> awaitClaim(ClaimedStore store) {
+        while (store.writable().isEmpty() && System.nanoTime() - builtNs < CLAIM_WAIT_NS)
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        return store.writable();
     }
 
     @Override
