@@ -49,8 +49,10 @@ public final class LogMirror {
         beginAppend(leaderEpoch, nowMs).abort(producerId, RecordBatch.NO_TIMESTAMP);
     }
 
-    /// Aborts every open transaction of a mirrored producer, because its marker will never arrive.
-    public void abortTransactions(int leaderEpoch, long nowMs) {
+    /// Aborts every open transaction of a mirrored producer, because its marker will never arrive. Returns whether
+    /// there was one.
+    public boolean abortTransactions(int leaderEpoch, long nowMs) {
+        long endOffset = log.extent.end();
         for (long producerId : log.producers.mirroredInTransaction()) {
             beginAppend(leaderEpoch, nowMs).abort(producerId, nowMs);
             LOG.atWarn()
@@ -58,6 +60,7 @@ public final class LogMirror {
                     .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
                     .log("aborted a transaction that was open at the source when its mirror was promoted");
         }
+        return log.extent.end() > endOffset;
     }
 
     private MirrorAppend beginAppend(int leaderEpoch, long nowMs) {

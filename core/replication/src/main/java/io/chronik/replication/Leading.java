@@ -51,8 +51,8 @@ final class Leading implements ReplicaRole {
     private final PendingAcks leaderAcks = new PendingAcks();
     private final PendingAcks allAcks = new PendingAcks();
 
-    /// The log end offset when this epoch started.
-    private final long electedEnd;
+    /// The log end offset when this epoch started, or after the aborts of inherited transactions.
+    private long electedEnd;
 
     private int minInSyncReplicas;
 
@@ -110,6 +110,12 @@ final class Leading implements ReplicaRole {
 
     boolean servesLatest() {
         return progress.highWatermark() >= electedEnd;
+    }
+
+    /// Until these markers are committed, the last stable offset hides records that the source has committed, in each
+    /// partition to another extent.
+    void onInheritedTransactionsAborted() {
+        electedEnd = replica.log.view().endOffset();
     }
 
     // ---- Appending ----

@@ -43,7 +43,8 @@ final class MirrorLeading {
     void abortOpenTransactionsIfPromoted() {
         if (replica.assignment().isMirror() || retrying) return;
         MirrorResult result = write(() -> {
-            replica.log.mirror().abortTransactions(leaderEpoch(), nowMs());
+            if (replica.log.mirror().abortTransactions(leaderEpoch(), nowMs()))
+                leading.onInheritedTransactionsAborted();
             return new MirrorResult.Done();
         });
         if (!(result instanceof MirrorResult.StorageFailed(String message))) return;

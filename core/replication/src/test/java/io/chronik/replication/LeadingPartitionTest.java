@@ -6,9 +6,13 @@ import io.chronik.log.Batches;
 import io.chronik.log.config.LogSettings;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A partition that leads; its follower is the test.
 class LeadingPartitionTest extends OneReplica {
@@ -148,6 +152,34 @@ class LeadingPartitionTest extends OneReplica {
         partition.onFollowerFetch(new FollowerPosition(OTHER, 7, 2, 2, 1, 0));
         assertThat(partition.view().servesLatest()).isTrue();
         assertThat(partition.view().highWatermark()).isEqualTo(2);
+    }
+
+    /// A restored partition begins to lead in a new epoch, and a promoted mirror goes on in the same.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theLatestOffsetIsNotServedWhileAnAbandonedTransactionHidesCommittedRecords(int leaderEpoch) {
+        // Given
+        partition.assign(new Assignment(List.of(SELF), List.of(SELF), SELF, 1, 1, -1, "link", 0, false, true));
+        var record = new SimpleRecord(1_000, new byte[1]);
+        partition.appendMirrored(
+                MemoryRecords.withTransactionalRecords(Compression.NONE, 7, (short) 0, 0, record)
+                        .buffer(),
+                1,
+                1);
+        partition.appendMirrored(
+                MemoryRecords.withRecords(1, Compression.NONE, record).buffer(), 2, 1);
+        syncer.runRound();
+
+        // When
+        partition.assign(new Assignment(List.of(SELF), List.of(SELF), SELF, leaderEpoch, 2, -1));
+
+        // Then
+        assertThat(partition.view().highWatermark()).isEqualTo(2);
+        assertThat(partition.view().lastStableOffset()).isZero();
+        assertThat(partition.view().servesLatest()).isFalse();
+        syncer.runRound();
+        assertThat(partition.view().servesLatest()).isTrue();
+        assertThat(partition.view().lastStableOffset()).isEqualTo(3);
     }
 
     @Test

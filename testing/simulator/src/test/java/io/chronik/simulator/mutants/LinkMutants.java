@@ -47,8 +47,8 @@ final class LinkMutants {
             mutant(
                     "a promotion leaves transactions open",
                     "MirrorLeading",
-                    "replica.log.mirror().abortTransactions(leaderEpoch(), nowMs());",
-                    ""),
+                    "replica.log.mirror().abortTransactions(leaderEpoch(), nowMs())",
+                    "false"),
             mutant(
                     "a promotion does not wait for open transactions",
                     "PromotionCheck",
