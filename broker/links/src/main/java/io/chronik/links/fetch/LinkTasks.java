@@ -91,7 +91,8 @@ final class LinkTasks {
             return false;
         }
         if (before != null) removed.add(before);
-        MirrorTask task = new MirrorTask(replica, view.leaderEpoch(), mirror.sourceTopicId(), events, totals, listener);
+        MirrorTask task = new MirrorTask(
+                replica, view.leaderEpoch(), mirror.sourceTopicId(), replicas.holds(), events, totals, listener);
         task.setActive(isMirroring(mirror));
         tasks.put(replica.id(), task);
         return true;

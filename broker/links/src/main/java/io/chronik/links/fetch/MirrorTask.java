@@ -7,6 +7,7 @@ import io.chronik.links.mirror.MirrorStep;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.mirror.SourceFetch;
 import io.chronik.replication.Partition;
+import io.chronik.server.holds.Holds;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -35,6 +36,7 @@ final class MirrorTask {
     private final Partition partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
+    private final MirrorRetention retention;
     private final FetcherEvents events;
     private final Listener listener;
     private final TaskStatus status;
@@ -53,15 +55,17 @@ final class MirrorTask {
             Partition partition,
             int leaderEpoch,
             Uuid sourceTopicId,
+            Holds holds,
             FetcherEvents events,
             CopiedTotals totals,
             Listener listener) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.sourceTopicId = sourceTopicId;
+        this.retention = new MirrorRetention(partition, leaderEpoch, holds);
         this.events = events;
         this.listener = listener;
-        this.mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId);
+        this.mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId, retention::onSourceStart);
         this.status = new TaskStatus(partition, mirror, totals);
     }
 
@@ -137,7 +141,7 @@ final class MirrorTask {
         status.countBytes();
         failed = false;
         lastIdle = null;
-        mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId);
+        mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId, retention::onSourceStart);
         status.onStarted(mirror);
         partition.lane().execute(status::onRunning);
         tell(PartitionMirror::next);

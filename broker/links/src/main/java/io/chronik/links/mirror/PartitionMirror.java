@@ -9,6 +9,7 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class PartitionMirror {
     private final Partition partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
+    private final LongConsumer retention;
     private final MirrorWriter writer;
     private final MissingMarkers markers = new MissingMarkers();
     private volatile State state = new State.Unchecked();
@@ -85,8 +87,9 @@ public final class PartitionMirror {
     }
 
     /// `sourceTopicId` is the id that the topic had at the source when the mirror was created, or zero if it had
-    /// none.
-    public PartitionMirror(Partition partition, int leaderEpoch, Uuid sourceTopicId) {
+    /// none. `retention` gets the source's log start offset after each fetch.
+    public PartitionMirror(Partition partition, int leaderEpoch, Uuid sourceTopicId, LongConsumer retention) {
+        this.retention = retention;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.sourceTopicId = sourceTopicId;
@@ -214,7 +217,7 @@ public final class PartitionMirror {
             problem = writer.write(batches, endOffset, markers);
             noteLastTimestamp(batches);
         }
-        if (source.startOffset <= log().endOffset()) partition.onSourceStart(source.startOffset, leaderEpoch);
+        if (source.startOffset <= log().endOffset()) retention.accept(source.startOffset);
         return problem;
     }
 

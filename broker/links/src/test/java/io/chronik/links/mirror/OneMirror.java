@@ -59,7 +59,8 @@ final class OneMirror {
         this.settings = settings;
         this.id = new TopicIdPartition(TestLogs.ID.topicId(), TestLogs.ID.partition(), topic);
         this.partition = open();
-        this.mirror = new PartitionMirror(partition, leaderEpoch, SOURCE_TOPIC_ID);
+        this.mirror = new PartitionMirror(
+                partition, leaderEpoch, SOURCE_TOPIC_ID, offset -> partition.onSourceStart(offset, leaderEpoch));
     }
 
     private Partition open() {
@@ -102,7 +103,8 @@ final class OneMirror {
         syncer = new ManualSyncer();
         lane.events.clear();
         partition = open();
-        mirror = new PartitionMirror(partition, leaderEpoch, SOURCE_TOPIC_ID);
+        mirror = new PartitionMirror(
+                partition, leaderEpoch, SOURCE_TOPIC_ID, offset -> partition.onSourceStart(offset, leaderEpoch));
         settle();
     }
 

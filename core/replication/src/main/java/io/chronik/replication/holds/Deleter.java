@@ -8,6 +8,8 @@ public enum Deleter {
     DISK_RELIEF("freeing the disk"),
     /// Raises the log start offset of a partition whose older records are in the object store.
     STORE_RETENTION("retention"),
+    /// Raises a mirror's log start offset to its source's.
+    MIRROR_RETENTION("the source's retention"),
     COMPACTION("compaction"),
     /// Purges a deleted topic early, for its disk space.
     TRASH_PURGE("the trash"),

@@ -53,8 +53,9 @@ public enum HoldKind {
     public boolean binds(Deleter deleter) {
         boolean isRetention = deleter == Deleter.LOCAL_RETENTION || deleter == Deleter.STORE_RETENTION;
         return switch (this) {
-            case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, QUERY, ICEBERG_TABLE ->
+            case DELAYED_JOBS, HELD_BACK_JOBS, RETRIED_JOBS, FAILED_JOBS, REDRIVEN_JOBS, QUERY ->
                 isRetention || deleter == Deleter.COMPACTION;
+            case ICEBERG_TABLE -> isRetention || deleter == Deleter.MIRROR_RETENTION || deleter == Deleter.COMPACTION;
             case DEAD_LETTERS -> isRetention;
             case PENDING_UPLOAD ->
                 deleter == Deleter.LOCAL_RETENTION || deleter == Deleter.DISK_RELIEF || deleter == Deleter.COMPACTION;

@@ -25,7 +25,7 @@ public final class HoldPolicy {
 
     private static boolean yields(Hold hold, Deleter deleter, Pressure pressure, long nowMs) {
         return switch (deleter) {
-            case LOCAL_RETENTION, COMPACTION, TRASH_PURGE ->
+            case LOCAL_RETENTION, MIRROR_RETENTION, COMPACTION, TRASH_PURGE ->
                 nowMs > hold.untilMs() || hold.kind().yieldsTo(pressure);
             // These free no disk.
             case STORE_RETENTION, COLLECTOR -> nowMs > hold.untilMs();

@@ -43,7 +43,11 @@ final class SimulatedFetcher {
         this.replica = replica;
         this.process = replica.node().running().orElseThrow().process();
         this.leaderEpoch = replica.partition().view().leaderEpoch();
-        this.mirror = new PartitionMirror(replica.partition(), leaderEpoch, Uuid.ZERO_UUID);
+        this.mirror = new PartitionMirror(
+                replica.partition(),
+                leaderEpoch,
+                Uuid.ZERO_UUID,
+                offset -> replica.partition().onSourceStart(offset, leaderEpoch));
         this.sourceEpoch = source.leaderEpoch();
         tell(ticket, mirror::next);
     }
