@@ -11,11 +11,14 @@ import io.chronik.sql.iceberg.state.TableSettings;
 import io.chronik.sql.iceberg.state.TableStopped;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.ExpireSnapshots;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
@@ -102,7 +105,9 @@ class ExternalCatalogTest {
 
         catalog.drop();
         assertStopped("dropped");
-        t.committer.drop("t", t.version().state().source());
+        assertThatThrownBy(() -> drop(false)).hasMessageContainingAll("renamed", "--force");
+        assertThat(t.objects(".parquet")).isNotEmpty();
+        drop(true);
         t.round();
         assertThat(t.rows("n")).containsExactly("0", "1", "2");
     }
@@ -115,8 +120,99 @@ class ExternalCatalogTest {
                 .set("chronik.state", state.replace(TestTable.URL, "s3://other"))
                 .commit();
         assertStopped("another cluster");
-        t.committer.drop("t", t.version().state().source());
+        drop(true);
         assertStopped("another cluster");
+    }
+
+    @Test
+    void aPurgeFailsWhileATagKeepsTheRows() {
+        long snapshotId = t.table().currentSnapshot().snapshotId();
+        t.table().manageSnapshots().createTag("audit", snapshotId).commit();
+
+        assertThatThrownBy(this::purgeAll).hasMessageContaining("tags");
+
+        t.table().manageSnapshots().removeTag("audit").commit();
+        purgeAll();
+        assertThat(t.objects(".parquet")).isEmpty();
+    }
+
+    @Test
+    void withoutGarbageCollectionCommitsGoOnAndNoFileIsDeleted() {
+        t.table().updateProperties().set("gc.enabled", "false").commit();
+        t.settings.put("chronik.iceberg.snapshot.retention.ms", "0");
+        List<String> shared = t.objects(".parquet");
+
+        t.commit("{'n':1.5}");
+        t.round();
+
+        assertThat(t.rows("n")).containsExactly("0.0", "1.5");
+        assertThatThrownBy(this::purgeAll).hasMessageContaining("gc.enabled");
+        assertThatThrownBy(() -> drop(false)).hasMessageContaining("gc.enabled");
+        assertThat(t.objects(".parquet")).containsAll(shared);
+    }
+
+    @Test
+    void commentsSurviveNewColumnsAndWiderTypes() {
+        t.table()
+                .updateSchema()
+                .updateColumnDoc("n", "cents")
+                .updateColumnDoc("s.a b", "nested")
+                .commit();
+
+        t.commit("{'n':1.5,'added':1}");
+
+        assertThat(t.table().schema().findField("n").doc()).isEqualTo("cents");
+        assertThat(t.table().schema().findField("s.a b").doc()).isEqualTo("nested");
+    }
+
+    @Test
+    void compactionAndExpiryDoNotHideChangedRows() {
+        t.table().newOverwrite().commit();
+        long overwriteId = t.table().currentSnapshot().snapshotId();
+        compactAndExpire();
+
+        assertStopped("chronik.snapshot to " + overwriteId);
+
+        t.table()
+                .updateProperties()
+                .set("chronik.snapshot", Long.toString(overwriteId))
+                .commit();
+        t.round();
+        compactAndExpire();
+        t.commit("{'n':1}");
+        assertThat(t.rows("n")).containsExactly("0", "1");
+    }
+
+    @Test
+    void aCatalogThatHasLostACommitStopsTheTableAndCostsNoFile() {
+        TableMetadata backup = catalog.current();
+        t.commit("{'n':1}");
+        TableMetadata newest = catalog.current();
+        t.topics.deleteBefore("t", 0, 2);
+
+        catalog.commit(newest, backup);
+
+        for (int round = 0; round < 3; round++) assertStopped(newest.metadataFileLocation());
+        catalog.commit(backup, newest);
+        t.commit("{'n':2}");
+        assertThat(t.rows("n")).containsExactly("0", "1", "2");
+    }
+
+    private void compactAndExpire() {
+        t.table().rewriteManifests().clusterBy(_ -> 0).commit();
+        t.table()
+                .expireSnapshots()
+                .expireOlderThan(Long.MAX_VALUE)
+                .cleanupLevel(ExpireSnapshots.CleanupLevel.NONE)
+                .commit();
+    }
+
+    private void drop(boolean isForced) {
+        t.committer.drop("t", t.version().state().source(), isForced);
+    }
+
+    private void purgeAll() {
+        t.committer.purge("t", t.version().state().source(), new Job.Purge(Optional.empty(), Optional.empty()));
     }
 
     private void assertStopped(String cause) {

@@ -11,10 +11,12 @@ import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.catalog.StoreCatalog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.state.Head;
+import io.chronik.sql.iceberg.state.TableSettings;
 import io.chronik.sql.iceberg.state.TableState;
 import io.chronik.sql.iceberg.state.TableStopped;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -143,7 +145,7 @@ class TableCommitsTest {
         assertThatThrownBy(t::round).hasMessageContaining("ahead of the log");
         assertThat(t.rows("n")).containsExactly("1", "2");
 
-        t.committer.drop("t", t.version().state().source());
+        t.committer.drop("t", t.version().state().source(), false);
         assertThat(t.objects("/tables/")).isEmpty();
         t.round();
         assertThat(t.rows("n")).containsExactly("8");
@@ -158,6 +160,23 @@ class TableCommitsTest {
         t.round();
         assertThat(t.rows("_offset")).containsExactly("0", "4", "5");
         assertThat(t.version().state().progress().missedOffsets()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPartitionsFirstRecordsAreMissedOnlyIfItIsYoungerThanTheTable(boolean isAdded) {
+        var first = new LeaderLog(0, 0, 0, 0, 0, 0, -1, t.epochs);
+        t.committer.round(
+                new SourceTopic("t", t.topic.id(), isAdded ? 1 : 2, false, true),
+                TableSettings.of("t", Map.of()),
+                () -> Map.of(0, first));
+        for (int i = 0; i < 3; i++) t.topics.append("t", 1, 1_000, null, "{}");
+        t.topics.deleteBefore("t", 1, 2);
+
+        t.round();
+
+        assertThat(t.rows("_offset")).containsExactly("2");
+        assertThat(t.version().state().progress().missedOffsets()).isEqualTo(isAdded ? 2 : 0);
     }
 
     @Test

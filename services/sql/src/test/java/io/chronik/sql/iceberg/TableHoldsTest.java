@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A real node, whose table is stopped by a wrong mode while records expire.
+/// Records that a real node has in its log, but not yet in its table.
 class TableHoldsTest {
     @Test
     void retentionWaitsForTheTableAlsoAfterARestart(@TempDir Path directory) throws Exception {
@@ -30,6 +30,7 @@ class TableHoldsTest {
                 1,
                 "log.retention.check.interval.ms=100",
                 "log.initial.task.delay.ms=0",
+                "chronik.sql.nice=0",
                 "chronik.storage.url=" + directory.resolve("store").toUri())) {
             // Given
             cluster.createTopic("t", 1, Map.of(TableSettings.ENABLE, "true", "retention.ms", "1"));
@@ -37,7 +38,7 @@ class TableHoldsTest {
             eventually(() -> assertThat(startOffset(cluster, "t")).isOne());
 
             // When
-            setMode(cluster, "latest");
+            set(cluster, "chronik.iceberg.mode", "latest");
             eventually(() -> assertThat(cluster.context(1).node().health().findings())
                     .anyMatch(finding -> finding.contains("is stopped")));
             produce(cluster, "t");
@@ -51,10 +52,49 @@ class TableHoldsTest {
 
             // Then
             assertThat(startOffset(cluster, "t")).isOne();
-            setMode(cluster, "append");
+            set(cluster, "chronik.iceberg.mode", "append");
             eventually(() -> assertThat(startOffset(cluster, "t")).isEqualTo(2));
             eventually(() -> assertThat(status(cluster).rows()).isEqualTo(2));
             assertThat(status(cluster).missedOffsets()).isZero();
+        }
+    }
+
+    @Test
+    void aPurgeTakesPendingRecordsOrWarnsOfThem(@TempDir Path directory) throws Exception {
+        try (var cluster = new TestCluster(
+                        directory,
+                        1,
+                        "chronik.sql.nice=0",
+                        "chronik.storage.url=" + directory.resolve("store").toUri());
+                var open = cluster.producer(Map.of("transactional.id", "open"))) {
+            cluster.createTopic("t", 1, Map.of(TableSettings.ENABLE, "true"));
+            produce(cluster, "t");
+            eventually(() -> assertThat(status(cluster).rows()).isOne());
+
+            produce(cluster, "t");
+            assertThat(purge(cluster)).isEmpty();
+            assertThat(status(cluster).lagOffsets()).contains(0L);
+            assertThat(status(cluster).rows()).isZero();
+
+            open.initTransactions();
+            open.beginTransaction();
+            open.send(new ProducerRecord<>("t", "{}")).get();
+            produce(cluster, "t");
+            assertThat(purge(cluster)).anyMatch(warning -> warning.contains("behind"));
+
+            set(cluster, TableSettings.ENABLE, "false");
+            cluster.stop(1);
+            cluster.start(1);
+            assertThat(purge(cluster)).anyMatch(warning -> warning.contains("behind"));
+        }
+    }
+
+    private static List<String> purge(TestCluster cluster) {
+        try (var client = new ExtensionClient(cluster.properties(), IcebergRequest.CHANGE_TIMEOUT_MS)) {
+            return client.send(
+                            IcebergRequest.EXTENSION,
+                            new IcebergRequest.PurgeRows("t", Optional.empty(), Optional.of("k")))
+                    .warnings();
         }
     }
 
@@ -73,8 +113,8 @@ class TableHoldsTest {
                 .offset();
     }
 
-    private static void setMode(TestCluster cluster, String mode) throws Exception {
-        var change = new AlterConfigOp(new ConfigEntry("chronik.iceberg.mode", mode), AlterConfigOp.OpType.SET);
+    private static void set(TestCluster cluster, String name, String value) throws Exception {
+        var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
         cluster.admin()
                 .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "t"), List.of(change)))
                 .all()

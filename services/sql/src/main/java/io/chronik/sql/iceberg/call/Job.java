@@ -56,5 +56,5 @@ public sealed interface Job {
     record Sweep() implements Action {}
 
     /// Removes the table from the external catalog.
-    record Drop() implements Action {}
+    record Drop(boolean isForced) implements Action {}
 }

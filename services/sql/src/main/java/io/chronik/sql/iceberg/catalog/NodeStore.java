@@ -1,7 +1,6 @@
 package io.chronik.sql.iceberg.catalog;
 
 import io.chronik.admin.Failure;
-import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
@@ -17,11 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 
 /// The cluster's object store, for as long as it owns it. Methods block, and throw a `Failure`. Thread-safe.
-public record NodeStore(ClaimedStore claimed) implements StoreCall.Store {
+public record NodeStore(Supplier<Optional<ObjectStore>> claimed) implements StoreCall.Store {
     private static final int PART_BYTES = 256 << 10;
     private static final int CONCURRENT_DELETIONS = 16;
 
@@ -97,7 +97,7 @@ public record NodeStore(ClaimedStore claimed) implements StoreCall.Store {
     }
 
     private ObjectStore store() {
-        return claimed.writable()
+        return claimed.get()
                 .orElseThrow(
                         () -> new Failure("the object store does not respond, or does not belong to this cluster"));
     }

@@ -3,6 +3,7 @@ package io.chronik.sql.iceberg.cli;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.IcebergTables;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// `chronik iceberg drop`.
 @Command(
@@ -14,11 +15,16 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  chronik iceberg drop orders"})
 final class IcebergDrop extends TableChangeCommand {
+    @Option(
+            names = "--force",
+            description = "Delete the files even if a table in an external catalog may still use them.")
+    private boolean force;
+
     @Override
     public Integer call() {
         IcebergTables after = confirmAndSend(
                 "Delete the table " + table + " for good, including rows that its topic no longer has?",
-                new IcebergRequest.DropTable(table));
+                new IcebergRequest.DropTable(table, force));
         output.show(
                 after,
                 out -> out.println(

@@ -24,6 +24,9 @@ final class Naming {
             "_change_ordinal",
             "_commit_snapshot_id",
             "_tombstone",
+            "$path",
+            "$partition",
+            "$file_modified_time",
             Field.ID_NAME);
 
     /// Iceberg's names for the parts of a list or map, which any field may yet become.

@@ -66,12 +66,14 @@ public final class Committer {
             // First, so that rounds which keep failing do not fill the store.
             if (++roundsSinceSweep >= ROUNDS_PER_SWEEP) sweep(table, settings);
             Map<Integer, LeaderLog> found = logs.get();
+            Optional<String> silence = topic.partitions().stream()
+                    .filter(partition -> !found.containsKey(partition))
+                    .findFirst()
+                    .map(partition -> "the leader of partition " + partition + " does not respond");
+            if (silence.isPresent() && !before.state().progress().hasBegun())
+                return new Outcome(false, false, false, silence);
             Intake.Result intake = new Intake(node, table.keys(), topic, before.state(), found).run();
-            Optional<String> problem = intake.problem()
-                    .or(() -> topic.partitions().stream()
-                            .filter(partition -> !found.containsKey(partition))
-                            .findFirst()
-                            .map(partition -> "the leader of partition " + partition + " does not respond"));
+            Optional<String> problem = intake.problem().or(() -> silence);
             boolean isBehind = intake.progress().lagIn(found.values()) > 0;
             // New files lack the tombstones, which must outlast the older records of other partitions.
             boolean mayReplaceFiles = !source.isLatest() || (!isBehind && problem.isEmpty());
@@ -109,14 +111,17 @@ public final class Committer {
             long rows = table.open(settings).rows();
             TableVersion purged = table.apply(settings, purge);
             sweep(table, settings);
+            if (purged.snapshots() > 1)
+                throw new Failure(
+                        "tags or branches keep earlier snapshots with the rows; remove them, and purge again");
             return purged.rows() < rows;
         });
     }
 
-    public void drop(String name, TableState.Source source) {
+    public void drop(String name, TableState.Source source, boolean isForced) {
         var _ = inSession(name, source, table -> {
             version = null;
-            table.drop(TableSettings.of(name, Map.of()));
+            table.drop(TableSettings.of(name, Map.of()), isForced);
             return true;
         });
     }

@@ -63,8 +63,9 @@ final class TableSession {
         if (version()
                 .filter(known -> known.isExternal() != external.isPresent())
                 .isPresent())
-            throw TableStopped.diverged(
-                    "the table is in another catalog than chronik.iceberg.catalog.url of this node says");
+            throw new TableStopped(
+                    "the table is in another catalog than chronik.iceberg.catalog.url of this node says; restore that setting, or set "
+                            + TableSettings.NAME + " to start another table");
         if (Math.abs(System.currentTimeMillis() - node.clock().nowMs()) > MAX_SKEW_MS)
             throw new Failure("the clock of the node that commits it is wrong");
         Job job = new Job.OnTable(
@@ -74,9 +75,13 @@ final class TableSession {
         return next;
     }
 
-    void drop(TableSettings settings) {
-        if (version().filter(TableVersion::isExternal).isPresent()
-                && node.externalCatalog().isPresent()) apply(settings, new Job.Drop());
+    void drop(TableSettings settings, boolean isForced) {
+        if (version().filter(TableVersion::isExternal).isPresent()) {
+            if (node.externalCatalog().isPresent()) apply(settings, new Job.Drop(isForced));
+            else if (!isForced)
+                throw TableStopped.mayBeInUse(
+                        "the table is in an external catalog, but chronik.iceberg.catalog.url is not set");
+        }
         term.commit(new Head(source, Optional.empty()));
         NodeStore store = node.catalog().store();
         List<String> files = store.list(keys.prefix());

@@ -29,5 +29,5 @@ public sealed interface IcebergRequest {
     record PurgeRows(String table, Optional<Long> beforeMs, Optional<String> key) implements Change {}
 
     /// Deletes a table and its files. If the topic still enables it, it is built again from the log.
-    record DropTable(String table) implements Change {}
+    record DropTable(String table, boolean isForced) implements Change {}
 }

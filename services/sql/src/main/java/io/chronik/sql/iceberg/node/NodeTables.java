@@ -8,6 +8,8 @@ import io.chronik.sql.copies.node.ClusterLeadership;
 import io.chronik.sql.iceberg.catalog.StoreCatalog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.message.TableStatus;
+import io.chronik.sql.iceberg.state.Head;
+import io.chronik.sql.iceberg.state.Progress;
 import io.chronik.sql.iceberg.state.TableState;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.Collection;
@@ -96,7 +98,21 @@ public final class NodeTables implements AutoCloseable {
         return tasks.values();
     }
 
-    Optional<TableTask> taskOf(TableState.Source source) {
+    /// Commits what it can now, and returns whether the table then has all earlier records. It lacks those behind an
+    /// open transaction.
+    boolean catchUp(String table, TableState.Source source) {
+        var logs = leaders.allLogs(source.topicId());
+        taskOf(source).ifPresent(TableTask::runRoundNow);
+        Progress progress = node.catalog()
+                .head(table)
+                .flatMap(Head::version)
+                .map(version -> version.state().progress())
+                .orElse(Progress.NONE);
+        return logs.isPresent()
+                && logs.get().stream().allMatch(log -> progress.of(log).endOffset() >= log.highWatermark());
+    }
+
+    private Optional<TableTask> taskOf(TableState.Source source) {
         return Optional.ofNullable(tasks.get(source.topicId()))
                 .filter(task -> task.committer()
                         .version()
@@ -131,7 +147,7 @@ public final class NodeTables implements AutoCloseable {
 
     /// Passes each table that this node commits, with its number of failed rounds. Does not block.
     public void forEachStatus(ObjLongConsumer<TableStatus> visitor) {
-        tasks().forEach(task -> visitor.accept(task.status(task.lastLogs()), task.failureCount()));
+        tasks().forEach(task -> visitor.accept(task.lastStatus(), task.failureCount()));
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.chronik.sql.copies.node.Leadership;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /// What the leaders report about their logs, for comparison with a table. Thread-safe.
@@ -21,6 +23,17 @@ record TableLogs(Leadership leadership, Supplier<ClusterImage> image) {
                     ? restored(log, origin.partitions().get(partition).endOffset())
                     : log);
         return logs;
+    }
+
+    /// Blocks. Empty if any leader does not respond. A deleted topic has no logs.
+    Optional<Collection<LeaderLog>> allLogs(Uuid topicId) {
+        int count = image.get()
+                .topic(topicId)
+                .map(topic -> topic.partitions().size())
+                .orElse(0);
+        return Optional.of(logs(topicId, IntStream.range(0, count).boxed().toList())
+                        .values())
+                .filter(found -> found.size() == count);
     }
 
     /// A restore can give its records a new leader epoch, which would look like a truncation. They get none.

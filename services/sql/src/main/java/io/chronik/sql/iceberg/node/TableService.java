@@ -92,8 +92,7 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
     private IcebergTables handleHere(IcebergRequest request) {
         if (!(request instanceof IcebergRequest.Change change)) {
             var asked = tables.tasks().stream()
-                    .map(task -> CompletableFuture.supplyAsync(
-                            () -> task.status(task.askLeaders()), Thread::startVirtualThread))
+                    .map(task -> CompletableFuture.supplyAsync(task::currentStatus, Thread::startVirtualThread))
                     .toList();
             return new IcebergTables(asked.stream().map(CompletableFuture::join).toList(), List.of());
         }
@@ -102,14 +101,15 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
         try {
             switch (change) {
                 case IcebergRequest.PurgeRows purge -> {
-                    if (!tables.taskOf(source).map(TableTask::catchUp).orElse(true))
+                    if (!tables.catchUp(change.table(), source))
                         warnings.add(
                                 "The table is behind its topic, and may still get such rows. Purge it again later.");
                     if (!tables.committerOf(source)
                             .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key())))
                         warnings.add("No current row has matched.");
                 }
-                case IcebergRequest.DropTable _ -> tables.committerOf(source).drop(change.table(), source);
+                case IcebergRequest.DropTable drop ->
+                    tables.committerOf(source).drop(change.table(), source, drop.isForced());
             }
         } catch (Failure | TableStopped | ChildEnded e) {
             throw new UnknownServerException(

@@ -11,6 +11,7 @@ import io.chronik.sql.iceberg.state.Progress;
 import io.chronik.sql.iceberg.state.TableState;
 import io.chronik.sql.iceberg.state.TableStopped;
 import io.chronik.sql.iceberg.state.TableVersion;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -79,14 +80,12 @@ final class TableTask {
         return true;
     }
 
-    /// Runs a round now, and returns whether the table then has all earlier records.
-    boolean catchUp() {
+    void runRoundNow() {
         Assignment now = assignment;
         try {
-            Committer.Outcome outcome = committer.round(now.topic(), now.settings(), this::askLeaders);
-            return !outcome.hasBacklog() && outcome.problem().isEmpty();
-        } catch (Failure | TableStopped | ChildEnded reportedByNextPoll) {
-            return false;
+            var _ = committer.round(now.topic(), now.settings(), this::askLeaders);
+        } catch (Failure | TableStopped | ChildEnded _) {
+            // The next poll reports it.
         }
     }
 
@@ -102,15 +101,11 @@ final class TableTask {
         schedule.onFailure(steadyMs());
     }
 
-    Map<Integer, LeaderLog> askLeaders() {
+    private Map<Integer, LeaderLog> askLeaders() {
         Map<Integer, LeaderLog> found =
                 leaders.logs(assignment.topic().id(), assignment.topic().partitions());
         logs = found;
         return found;
-    }
-
-    Map<Integer, LeaderLog> lastLogs() {
-        return logs;
     }
 
     Committer committer() {
@@ -121,7 +116,17 @@ final class TableTask {
         return failures.sum();
     }
 
-    TableStatus status(Map<Integer, LeaderLog> found) {
+    /// Asks the leaders, also of partitions that were added since the last poll.
+    TableStatus currentStatus() {
+        return status(leaders.allLogs(assignment.topic().id()));
+    }
+
+    TableStatus lastStatus() {
+        return status(Optional.of(logs.values())
+                .filter(found -> found.size() == assignment.topic().partitionCount()));
+    }
+
+    private TableStatus status(Optional<Collection<LeaderLog>> found) {
         // Just after the name has changed, the committer still has the former table.
         Optional<TableVersion> version = committer
                 .version()
@@ -141,9 +146,7 @@ final class TableTask {
                 version,
                 now.map(each -> each.stopsTable() ? TableStatus.STOPPED : TableStatus.FAILING)
                         .orElse(version.isPresent() ? TableStatus.ACTIVE : TableStatus.STARTING),
-                found.size() == assignment.topic().partitionCount()
-                        ? Optional.of(progress.lagIn(found.values()))
-                        : Optional.empty(),
+                found.map(progress::lagIn),
                 now.map(Problem::reason));
     }
 

@@ -11,9 +11,12 @@ import java.util.Optional;
 /// @param compactedEnd below this offset, compaction preceded the table or has been counted
 public record Position(
         long endOffset, long originOffset, int originEpoch, Optional<Fingerprint> last, long compactedEnd) {
+    /// Of a partition that is younger than the table, which needs all its records.
+    static final Position ADDED = new Position(0, -1, -1, Optional.empty(), 0);
+
     public record Fingerprint(long offset, int crc32c) {}
 
-    /// Where a table begins to read a partition.
+    /// Where a new table begins to read a partition.
     public static Position startOf(LeaderLog log) {
         return new Position(log.startOffset(), -1, -1, Optional.empty(), log.highWatermark());
     }

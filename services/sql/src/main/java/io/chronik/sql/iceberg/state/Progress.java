@@ -13,8 +13,13 @@ import java.util.stream.Collectors;
 public record Progress(Map<Integer, Position> positions, long missedOffsets, long missedMs) {
     public static final Progress NONE = new Progress(Map.of(), 0, 0);
 
+    /// A table begins with all partitions at once, so one that it does not know afterwards has been added.
+    public boolean hasBegun() {
+        return !positions.isEmpty();
+    }
+
     public Position of(LeaderLog log) {
-        return positions.getOrDefault(log.partition(), Position.startOf(log));
+        return positions.getOrDefault(log.partition(), hasBegun() ? Position.ADDED : Position.startOf(log));
     }
 
     /// Where reading goes on in these logs.

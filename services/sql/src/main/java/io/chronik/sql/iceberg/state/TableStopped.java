@@ -12,6 +12,12 @@ public final class TableStopped extends RuntimeException {
         return diverged("the table's file " + url + " is missing, and it cannot go on unless that is restored");
     }
 
+    /// For a drop that could destroy another table.
+    public static TableStopped mayBeInUse(String cause) {
+        return new TableStopped(
+                cause + ", so its files may still be in use; if they are not, repeat the drop with --force");
+    }
+
     /// For a table that no longer follows from its topic.
     public static TableStopped diverged(String cause) {
         return new TableStopped(cause + "; set " + TableSettings.NAME

@@ -30,6 +30,7 @@ import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.LocationProvider;
@@ -41,6 +42,7 @@ import org.apache.iceberg.util.SnapshotUtil;
 /// retry them on top of a rival's commit. Not thread-safe.
 final class Draft implements TableOperations {
     static final String STATE = "chronik.state";
+    static final String SNAPSHOT = "chronik.snapshot";
     static final String COMMIT = "chronik.commit";
     static final String TERM = "chronik.term";
 
@@ -80,7 +82,7 @@ final class Draft implements TableOperations {
     /// The table gets them with the next snapshot.
     void set(Progress progress, Decoding decoding) {
         state = state.with(progress, decoding);
-        Schema schema = IcebergTypes.schema(decoding.columns());
+        Schema schema = IcebergTypes.schema(decoding.columns(), metadata.schema());
         if (!IcebergTypes.areAlike(schema, metadata.schema()))
             metadata = TableMetadata.buildFrom(metadata)
                     .setCurrentSchema(schema, Math.max(metadata.lastColumnId(), schema.highestFieldId()))
@@ -94,7 +96,11 @@ final class Draft implements TableOperations {
         update.commit();
         state = state.afterSnapshot(total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP));
         metadata = TableMetadata.buildFrom(metadata)
-                .setProperties(Map.of(STATE, json(state)))
+                .setProperties(Map.of(
+                        STATE,
+                        json(state),
+                        SNAPSHOT,
+                        Long.toString(metadata.currentSnapshot().snapshotId())))
                 .build();
     }
 
@@ -105,6 +111,11 @@ final class Draft implements TableOperations {
     static long total(TableMetadata metadata, String name) {
         Snapshot current = metadata.currentSnapshot();
         return current == null ? 0 : Long.parseLong(current.summary().getOrDefault(name, "0"));
+    }
+
+    /// Other engines forbid it for a table that shares its files.
+    static boolean mayDeleteFiles(TableMetadata metadata) {
+        return metadata.propertyAsBoolean(TableProperties.GC_ENABLED, true);
     }
 
     DataFile describe(NewFile file) {
@@ -158,7 +169,7 @@ final class Draft implements TableOperations {
 
     /// Snapshots that a tag or another branch names stay too.
     void keepSnapshots(int count) {
-        if (metadata.snapshots().size() <= count) return;
+        if (metadata.snapshots().size() <= count || !mayDeleteFiles(metadata)) return;
         table.expireSnapshots()
                 .expireOlderThan(Long.MAX_VALUE)
                 .retainLast(count)

@@ -14,6 +14,7 @@ import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.TableMetadata;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that a table still has the rows and columns that its state says. Others may compact it, and expire its
 /// snapshots. Pure.
@@ -44,11 +45,11 @@ final class ForeignChanges {
             throw changed("changed the table's format version or partitioning");
         Snapshot snapshot = metadata.currentSnapshot();
         if (snapshot == null && state.commit() > 0) throw changed("emptied the table");
-        while (snapshot != null && !snapshot.summary().containsKey(Draft.COMMIT)) {
+        while (snapshot != null && isForeign(snapshot)) {
             if (!DataOperations.REPLACE.equals(snapshot.operation()))
                 throw changed("changed the table's rows (" + snapshot.operation() + " in snapshot "
                         + snapshot.snapshotId() + ")");
-            snapshot = snapshot.parentId() == null ? null : metadata.snapshot(snapshot.parentId());
+            snapshot = parentOf(snapshot, metadata);
         }
         if (snapshot != null
                 && !Long.toString(state.commit()).equals(snapshot.summary().get(Draft.COMMIT)))
@@ -69,6 +70,22 @@ final class ForeignChanges {
                                         columns.isStale()),
                                 List.of(),
                                 0));
+    }
+
+    static boolean isForeign(@Nullable Snapshot snapshot) {
+        return snapshot != null && !snapshot.summary().containsKey(Draft.COMMIT);
+    }
+
+    /// Null if it is the last snapshot that Chronik has committed, and has expired.
+    private static @Nullable Snapshot parentOf(Snapshot snapshot, TableMetadata metadata) {
+        Long id = snapshot.parentId();
+        if (id == null) throw changed("replaced the table");
+        Snapshot parent = metadata.snapshot(id);
+        if (parent == null && !id.toString().equals(metadata.properties().get(Draft.SNAPSHOT)))
+            throw changed(
+                    "expired snapshots that may have changed the table's rows (if they only compacted it, set its property "
+                            + Draft.SNAPSHOT + " to " + id + ")");
+        return parent;
     }
 
     private static TableStopped changed(String what) {

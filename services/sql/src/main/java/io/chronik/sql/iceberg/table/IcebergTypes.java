@@ -27,28 +27,50 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.DateTimeUtil;
+import org.jspecify.annotations.Nullable;
 
 /// Describes columns and files in Iceberg's terms. Pure.
 final class IcebergTypes {
     private IcebergTypes() {}
 
     static Schema schema(Columns columns) {
-        return new Schema(fields(columns.all()));
+        return schema(columns, new Schema());
     }
 
-    private static List<Types.NestedField> fields(List<Field> fields) {
-        return fields.stream()
-                .map(field -> Types.NestedField.optional(field.id(), field.label(), type(field)))
-                .toList();
+    /// With the comments that `former` has for the same names.
+    static Schema schema(Columns columns, Schema former) {
+        return new Schema(fields(columns.all(), former.asStruct()));
     }
 
-    private static Type type(Field field) {
+    private static List<Types.NestedField> fields(List<Field> fields, @Nullable Type former) {
+        return fields.stream().map(field -> field(field, former)).toList();
+    }
+
+    private static Types.NestedField field(Field field, @Nullable Type formerParent) {
+        Optional<Types.NestedField> former = formerParent instanceof Type.NestedType parent
+                ? parent.fields().stream()
+                        .filter(each -> each.name().equals(field.label()))
+                        .findFirst()
+                : Optional.empty();
+        return Types.NestedField.optional(
+                field.id(),
+                field.label(),
+                type(field, former.map(Types.NestedField::type).orElse(null)),
+                former.map(Types.NestedField::doc).orElse(null));
+    }
+
+    private static Type type(Field field, @Nullable Type former) {
         return switch (field.children().isEmpty() ? field.sqlType() : field.type()) {
-            case Field.STRUCT -> Types.StructType.of(fields(field.children()));
-            case Field.LIST -> Types.ListType.ofOptional(field.element().id(), type(field.element()));
+            case Field.STRUCT -> Types.StructType.of(fields(field.children(), former));
+            case Field.LIST ->
+                Types.ListType.ofOptional(
+                        field.element().id(), field(field.element(), former).type());
             case Field.MAP ->
                 Types.MapType.ofOptional(
-                        field.id() + 1, field.element().id(), Types.StringType.get(), type(field.element()));
+                        field.id() + 1,
+                        field.element().id(),
+                        Types.StringType.get(),
+                        field(field.element(), former).type());
             case "INTEGER" -> Types.IntegerType.get();
             case "BIGINT" -> Types.LongType.get();
             case "VARCHAR" -> Types.StringType.get();

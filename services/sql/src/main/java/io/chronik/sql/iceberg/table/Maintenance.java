@@ -43,6 +43,8 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
 
     /// Also erases rows that were replaced, and the bounds that manifests keep of deleted files.
     void purge(Job.Purge purge) {
+        if (!Draft.mayDeleteFiles(draft.current()))
+            throw new Failure("its property gc.enabled=false forbids deleting files; remove that, and purge again");
         draft.set(draft.state().progress(), draft.state().decoding().with(Optional.empty()));
         String condition = purge.beforeMs().map(Maintenance::before).orElse("true")
                 + purge.key()

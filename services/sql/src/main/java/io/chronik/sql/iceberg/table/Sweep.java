@@ -54,6 +54,7 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
             continuation = page.next();
         } while (!continuation.isEmpty());
         requireWhole(listed.build().sorted().toArray());
+        if (!Draft.mayDeleteFiles(metadata)) return List.of();
         long oldMs = Math.min(nowMs, newestMs) - FOREIGN_AGE_MS;
         return unused.stream()
                 .filter(entry -> TableKeys.termOf(entry.key()).isPresent()

@@ -47,18 +47,27 @@ public final class TableJob {
                 ? new RestVersions(job.catalog().get(), job.keys().table(), files)
                 : new StoreVersions(job.keys(), files, job.base())) {
             Optional<TableMetadata> loaded = versions.load();
-            if (job.action() instanceof Job.Drop) {
-                if (loaded.flatMap(ForeignChanges::stateOf)
-                        .filter(state -> state.source().equals(job.source()))
-                        .isPresent()) versions.drop();
+            if (job.action() instanceof Job.Drop(boolean isForced)) {
+                drop(versions, loaded, isForced);
                 return job.base().orElseThrow();
             }
             if (loaded.isEmpty() && job.base().isPresent())
-                throw TableStopped.diverged("the table was dropped from the catalog, or renamed");
+                throw TableStopped.diverged(
+                        "the catalog does not find the table, which was dropped or renamed, and it cannot go on unless that is undone");
             return describe(change(versions, loaded.orElseGet(() -> create(versions))));
         } catch (RESTException | CommitFailedException | CommitStateUnknownException e) {
             throw new Failure("a request to the catalog has failed: " + Causes.describe(e), e);
         }
+    }
+
+    private void drop(Versions versions, Optional<TableMetadata> loaded, boolean isForced) {
+        boolean isOwn = loaded.flatMap(ForeignChanges::stateOf)
+                .filter(state -> state.source().equals(job.source()))
+                .isPresent();
+        if (!isForced && !isOwn) throw TableStopped.mayBeInUse("the table was dropped from the catalog, or renamed");
+        if (!isForced && !Draft.mayDeleteFiles(loaded.orElseThrow()))
+            throw TableStopped.mayBeInUse("the table has gc.enabled=false");
+        if (isOwn) versions.drop();
     }
 
     private TableMetadata create(Versions versions) {
@@ -79,6 +88,11 @@ public final class TableJob {
         if (job.base().filter(known -> !known.state().equals(state)).isPresent()) {
             if (job.catalog().isEmpty())
                 throw TableStopped.diverged(base.metadataFileLocation() + " was changed or damaged");
+            // Retention has followed the head, so the files of the lost commits can be the only copy of their rows.
+            if (state.commit() < job.base().get().state().commit())
+                throw TableStopped.diverged(
+                        "the catalog has lost commits, and the table cannot go on unless it is registered again with "
+                                + job.base().get().metadataLocation());
             if (!(job.action() instanceof Job.Open)) throw new Failure("another node has committed meanwhile");
         }
         Draft draft = new Draft(base, state, job.keys(), files);
@@ -92,6 +106,9 @@ public final class TableJob {
                 draft.expireSnapshots(job.settings().snapshotRetentionMs(), job.nowMs());
             }
             case Job.Maintain _ -> {
+                // Records that another engine's snapshots were checked, before they expire.
+                if (ForeignChanges.isForeign(base.currentSnapshot()))
+                    draft.addSnapshot(draft.table().newAppend());
                 maintenance.applyRetention(job.nowMs());
                 maintenance.rewrite();
                 maintenance.merge();
