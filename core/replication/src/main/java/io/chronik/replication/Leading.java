@@ -51,7 +51,7 @@ final class Leading implements ReplicaRole {
     private final PendingAcks leaderAcks = new PendingAcks();
     private final PendingAcks allAcks = new PendingAcks();
 
-    /// The log end offset when this epoch started, or after the aborts of inherited transactions.
+    /// The log end offset when this epoch started, or after the markers of inherited transactions.
     private long electedEnd;
 
     private int minInSyncReplicas;
@@ -112,9 +112,9 @@ final class Leading implements ReplicaRole {
         return progress.highWatermark() >= electedEnd;
     }
 
-    /// Until these markers are committed, the last stable offset hides records that the source has committed, in each
-    /// partition to another extent.
-    void onInheritedTransactionsAborted() {
+    /// They were open in a backup, at a mirror's source or in the trash. Until their markers are committed, the last
+    /// stable offset hides committed records.
+    void onInheritedTransactionsEnded() {
         electedEnd = replica.log.view().endOffset();
     }
 
@@ -136,7 +136,12 @@ final class Leading implements ReplicaRole {
     }
 
     void appendMissedMarker(EndMarker marker, int transactionVersion, AppendReply reply) {
-        append(() -> appendToLog(marker, transactionVersion), Acks.LEADER, MISSED_MARKER_TIMEOUT_MS, reply);
+        Supplier<AppendResult> write = () -> {
+            AppendResult result = appendToLog(marker, transactionVersion);
+            if (result instanceof AppendResult.Appended) onInheritedTransactionsEnded();
+            return result;
+        };
+        append(write, Acks.LEADER, MISSED_MARKER_TIMEOUT_MS, reply);
     }
 
     /// A local transaction can include a mirror, but has written nothing to it. Its marker is acknowledged without a

@@ -43,8 +43,7 @@ final class MirrorLeading {
     void abortOpenTransactionsIfPromoted() {
         if (replica.assignment().isMirror() || retrying) return;
         MirrorResult result = write(() -> {
-            if (replica.log.mirror().abortTransactions(leaderEpoch(), nowMs()))
-                leading.onInheritedTransactionsAborted();
+            if (replica.log.mirror().abortTransactions(leaderEpoch(), nowMs())) leading.onInheritedTransactionsEnded();
             return new MirrorResult.Done();
         });
         if (!(result instanceof MirrorResult.StorageFailed(String message))) return;

@@ -9,7 +9,8 @@ import java.util.Optional;
 ///
 /// Consumers may read below `highWatermark`, and `read_committed` consumers below `lso`, the last stable offset.
 /// `servesLatest` is true once a leader's high watermark has reached the end offset that its log had at the
-/// election. Before that, the high watermark may be lower than what the previous leader acknowledged.
+/// election, and the markers of transactions that a restore or promotion left open. Before that, the end offsets may
+/// be lower than what was acknowledged.
 ///
 /// `log` is the local log. If the partition is `tiered`, or about to be, its older records can be in the object store
 /// only, and consumers read [#whole()].

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
 import java.util.Arrays;
 import java.util.List;
@@ -180,6 +181,17 @@ class LeadingPartitionTest extends OneReplica {
         syncer.runRound();
         assertThat(partition.view().servesLatest()).isTrue();
         assertThat(partition.view().lastStableOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void theLatestOffsetAlsoWaitsForAMarkerThatWasMissedInTheTrash() {
+        partition.assign(led(SELF, 1, 1, SELF));
+
+        partition.appendMissedMarker(new EndMarker(7, (short) 0, 0, false), 1, answers::add);
+
+        assertThat(partition.view().servesLatest()).isFalse();
+        syncer.runRound();
+        assertThat(partition.view().servesLatest()).isTrue();
     }
 
     @Test
