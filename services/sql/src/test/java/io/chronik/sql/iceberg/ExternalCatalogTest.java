@@ -85,6 +85,10 @@ class ExternalCatalogTest {
 
         assertThat(t.rows("n, s.\"a b\"")).containsExactly("0.0|1", "2.0|-");
         assertThat(t.table().snapshots()).hasSize(1);
+        assertThat(t.objects("compacted.parquet")).isEmpty();
+
+        t.store.objects().put(MemoryFiles.keyOf(t.table().location() + "/data/uncommitted.parquet"), new byte[1]);
+        assertThat(purgeAll()).singleElement().asString().contains("Unused files");
     }
 
     @Test
@@ -132,7 +136,7 @@ class ExternalCatalogTest {
         assertThatThrownBy(this::purgeAll).hasMessageContaining("tags");
 
         t.table().manageSnapshots().removeTag("audit").commit();
-        purgeAll();
+        assertThat(purgeAll()).containsExactly("No current row has matched.");
         assertThat(t.objects(".parquet")).isEmpty();
     }
 
@@ -211,8 +215,8 @@ class ExternalCatalogTest {
         t.committer.drop("t", t.version().state().source(), isForced);
     }
 
-    private void purgeAll() {
-        t.committer.purge("t", t.version().state().source(), new Job.Purge(Optional.empty(), Optional.empty()));
+    private List<String> purgeAll() {
+        return t.committer.purge("t", t.version().state().source(), new Job.Purge(Optional.empty(), Optional.empty()));
     }
 
     private void assertStopped(String cause) {

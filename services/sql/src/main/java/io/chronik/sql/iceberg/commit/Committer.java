@@ -10,6 +10,8 @@ import io.chronik.sql.iceberg.state.TableSettings;
 import io.chronik.sql.iceberg.state.TableState;
 import io.chronik.sql.iceberg.state.TableStopped;
 import io.chronik.sql.iceberg.state.TableVersion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -103,8 +105,8 @@ public final class Committer {
         roundsSinceSweep = 0;
     }
 
-    /// Returns whether the table has fewer rows.
-    public boolean purge(String name, TableState.Source source, Job.Purge purge) {
+    /// Returns warnings for the user.
+    public List<String> purge(String name, TableState.Source source, Job.Purge purge) {
         TableSettings settings = TableSettings.of(name, Map.of());
         return inSession(name, source, table -> {
             if (table.version().isEmpty()) throw new Failure("the table has been dropped");
@@ -114,7 +116,15 @@ public final class Committer {
             if (purged.snapshots() > 1)
                 throw new Failure(
                         "tags or branches keep earlier snapshots with the rows; remove them, and purge again");
-            return purged.rows() < rows;
+            List<String> warnings = new ArrayList<>();
+            if (purged.rows() == rows) warnings.add("No current row has matched.");
+            if (node.catalog().store().list(table.keys().prefix() + "data/").stream()
+                            .filter(key -> key.endsWith(".parquet"))
+                            .count()
+                    > purged.files())
+                warnings.add("Unused files in " + source.location()
+                        + "/data may still have such rows. An enabled table deletes them after three days.");
+            return warnings;
         });
     }
 

@@ -104,9 +104,8 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                     if (!tables.catchUp(change.table(), source))
                         warnings.add(
                                 "The table is behind its topic, and may still get such rows. Purge it again later.");
-                    if (!tables.committerOf(source)
-                            .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key())))
-                        warnings.add("No current row has matched.");
+                    warnings.addAll(tables.committerOf(source)
+                            .purge(change.table(), source, new Job.Purge(purge.beforeMs(), purge.key())));
                 }
                 case IcebergRequest.DropTable drop ->
                     tables.committerOf(source).drop(change.table(), source, drop.isForced());

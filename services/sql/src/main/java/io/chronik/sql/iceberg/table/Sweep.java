@@ -36,8 +36,7 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
 
     /// @throws TableStopped if the store lacks a file of the current snapshot
     List<String> findUnused(long nowMs) {
-        // A collision only keeps an object.
-        long[] needed = needed().mapToLong(Sweep::hash).sorted().toArray();
+        long[] needed = needed();
         LongStream.Builder listed = LongStream.builder();
         List<ObjectStore.Entry> unused = new ArrayList<>();
         long newestMs = 0;
@@ -64,6 +63,16 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
                 .toList();
     }
 
+    /// Those that an earlier version needed. They are no orphans, so another engine's have no grace period.
+    List<String> findRemovedSince(TableMetadata earlier) {
+        long[] needed = needed();
+        return filesOf(earlier.snapshots())
+                .filter(url -> Arrays.binarySearch(needed, hash(url)) < 0)
+                .map(workspace.keys()::keyOf)
+                .distinct()
+                .toList();
+    }
+
     /// A damaged name in a manifest would make the real file look unused.
     private void requireWhole(long[] listed) {
         if (metadata.currentSnapshot() == null) return;
@@ -73,14 +82,18 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
         if (missing.isPresent()) throw TableStopped.missing(missing.get());
     }
 
-    private Stream<String> needed() {
+    /// Sorted hashes. A collision only keeps an object.
+    private long[] needed() {
         return Stream.of(
                         Stream.of(metadata.metadataFileLocation()),
                         metadata.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file),
                         metadata.statisticsFiles().stream().map(StatisticsFile::path),
                         metadata.partitionStatisticsFiles().stream().map(PartitionStatisticsFile::path),
                         filesOf(metadata.snapshots()))
-                .flatMap(urls -> urls);
+                .flatMap(urls -> urls)
+                .mapToLong(Sweep::hash)
+                .sorted()
+                .toArray();
     }
 
     private Stream<String> filesOf(List<Snapshot> snapshots) {

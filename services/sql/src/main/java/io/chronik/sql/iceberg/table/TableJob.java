@@ -25,6 +25,7 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
+import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RESTException;
 
 /// Loads a table, checks it, and applies one action. Not thread-safe.
@@ -46,18 +47,36 @@ public final class TableJob {
         try (Versions versions = job.catalog().isPresent()
                 ? new RestVersions(job.catalog().get(), job.keys().table(), files)
                 : new StoreVersions(job.keys(), files, job.base())) {
-            Optional<TableMetadata> loaded = versions.load();
+            Optional<TableMetadata> loaded = load(versions);
             if (job.action() instanceof Job.Drop(boolean isForced)) {
                 drop(versions, loaded, isForced);
                 return job.base().orElseThrow();
             }
             if (loaded.isEmpty() && job.base().isPresent())
                 throw TableStopped.diverged(
-                        "the catalog does not find the table, which was dropped or renamed, and it cannot go on unless that is undone");
+                        "the catalog does not find the table, which was dropped or renamed (undo that, or register "
+                                + job.base().get().metadataLocation() + ")");
             return describe(change(versions, loaded.orElseGet(() -> create(versions))));
         } catch (RESTException | CommitFailedException | CommitStateUnknownException e) {
             throw new Failure("a request to the catalog has failed: " + Causes.describe(e), e);
         }
+    }
+
+    private Optional<TableMetadata> load(Versions versions) {
+        try {
+            return versions.load();
+        } catch (RESTException | NotFoundException e) {
+            if (job.catalog().isEmpty() || job.base().isEmpty()) throw e;
+            throw new Failure(
+                    "a request to the catalog has failed: " + Causes.describe(e)
+                            + " (if it was restored and names a deleted file, " + repair() + ")",
+                    e);
+        }
+    }
+
+    private String repair() {
+        return "unregister the table there without deleting its files, and register "
+                + job.base().orElseThrow().metadataLocation();
     }
 
     private void drop(Versions versions, Optional<TableMetadata> loaded, boolean isForced) {
@@ -90,9 +109,7 @@ public final class TableJob {
                 throw TableStopped.diverged(base.metadataFileLocation() + " was changed or damaged");
             // Retention has followed the head, so the files of the lost commits can be the only copy of their rows.
             if (state.commit() < job.base().get().state().commit())
-                throw TableStopped.diverged(
-                        "the catalog has lost commits, and the table cannot go on unless it is registered again with "
-                                + job.base().get().metadataLocation());
+                throw new TableStopped("the catalog has lost commits; " + repair());
             if (!(job.action() instanceof Job.Open)) throw new Failure("another node has committed meanwhile");
         }
         Draft draft = new Draft(base, state, job.keys(), files);
@@ -123,6 +140,8 @@ public final class TableJob {
             }
         }
         TableMetadata result = draft.current().changes().isEmpty() ? base : versions.commit(base, draft.current());
+        if (job.action() instanceof Job.Purge && job.catalog().isPresent())
+            unused = new Sweep(workspace, files, result).findRemovedSince(base);
         unused.stream()
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(keys -> workspace.store().call(new StoreCall.DeleteObjects(keys)));
