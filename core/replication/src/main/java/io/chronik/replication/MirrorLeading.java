@@ -75,6 +75,11 @@ final class MirrorLeading {
         followSourceStart();
     }
 
+    /// Until then, the offsets that a new mirror has skipped look like a part of its log.
+    boolean awaitsFirstStart() {
+        return sourceStartOffset > 0 && replica.log.view().startOffset() == 0;
+    }
+
     /// The high watermark has advanced. Moving the start waits for the disk, so it is an event of its own.
     void onCommitted() {
         if (canFollowSourceStart()) replica.lane.execute(this::followSourceStart);
@@ -97,6 +102,7 @@ final class MirrorLeading {
                     .setCause(failure)
                     .log("a mirror could not advance its log start offset; retrying after the next fetch");
             sourceStartOffset = 0;
+            replica.publish();
         }
     }
 

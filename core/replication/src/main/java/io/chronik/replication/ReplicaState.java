@@ -297,6 +297,7 @@ final class ReplicaState {
         };
         boolean servesLatest = role instanceof Leading leading
                 && leading.servesLatest()
+                && !leading.mirror().awaitsFirstStart()
                 && log.view().awaitedUnseen().isEmpty();
         return new PartitionView(
                 assignment,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
@@ -192,6 +193,25 @@ class LeadingPartitionTest extends OneReplica {
         assertThat(partition.view().servesLatest()).isFalse();
         syncer.runRound();
         assertThat(partition.view().servesLatest()).isTrue();
+    }
+
+    @Test
+    void aNewMirrorReportsNoEndUntilItHasItsStart() {
+        partition.assign(new Assignment(List.of(SELF), List.of(SELF), SELF, 1, 1, -1, "link", 0, false, true));
+        partition.appendMirrored(
+                MemoryRecords.withRecords(5, Compression.NONE, new SimpleRecord(new byte[1]))
+                        .buffer(),
+                6,
+                1);
+        partition.onSourceStart(5, 1);
+        List<Long> servedStarts = new ArrayList<>();
+        partition.addListener(view -> {
+            if (view.servesLatest() && view.highWatermark() > 0) servedStarts.add(view.startOffset());
+        });
+
+        syncer.runRound();
+
+        assertThat(servedStarts).containsOnly(5L);
     }
 
     @Test

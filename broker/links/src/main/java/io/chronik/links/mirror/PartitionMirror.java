@@ -204,6 +204,7 @@ public final class PartitionMirror {
 
     private Optional<MirrorFailure> copy(ByteBuffer batches, long endOffset) {
         attached |= fetchOffset == log().endOffset();
+        boolean skips = fetchOffset > log().endOffset();
         if (batches.hasRemaining() && BatchHeader.baseOffset(batches, 0) < log().endOffset()) {
             return copyRest(SourceBatches.batchAt(batches, 0));
         }
@@ -217,6 +218,8 @@ public final class PartitionMirror {
             problem = writer.write(batches, endOffset, markers);
             noteLastTimestamp(batches);
         }
+        // No hold applies to a skip, or the holder would not see that it lacks records.
+        if (skips && fetchOffset <= log().endOffset()) partition.onSourceStart(fetchOffset, leaderEpoch);
         if (source.startOffset <= log().endOffset()) retention.accept(source.startOffset);
         return problem;
     }

@@ -160,7 +160,8 @@ public final class LinkVerifier {
             return mismatch(end, "the source has " + (there.end() - end) + " more offsets than were promoted");
         if (!isPromoted(status)
                 && end == there.end()
-                && here.stable() != there.stable()
+                // A held mirror can still have the start of a transaction that the source has deleted.
+                && Math.max(here.stable(), there.start()) != Math.max(there.stable(), there.start())
                 && sourceStillEndsAt(status.topic(), index, end))
             return mismatch(
                     Math.min(here.stable(), there.stable()),

@@ -80,6 +80,10 @@ class LinkVerifierTest {
         mirror.unstable = 2;
         assertDifference("the last stable offset is 5 at the source and 3 here");
 
+        source.start = 4;
+        source.unstable = 1;
+        assertThat(verify().ok()).as("the source has deleted its first record").isTrue();
+
         mirror.append(9);
         assertDifference("offset 5: the source ends here, but the mirror goes on to 6");
     }
