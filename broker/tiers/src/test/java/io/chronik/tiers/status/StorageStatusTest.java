@@ -95,6 +95,7 @@ class StorageStatusTest {
                 "chronik.http.listener=127.0.0.1:0",
                 "chronik.balancer.enable=false",
                 "chronik.storage.upload.interval.ms=100",
+                "chronik.storage.disk.percent=100",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found=true");
         cluster.set(
