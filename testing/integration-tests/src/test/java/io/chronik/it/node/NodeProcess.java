@@ -57,6 +57,8 @@ public final class NodeProcess implements Node, AutoCloseable {
     /// A `--set key=value` of every start from now on.
     public NodeProcess set(String key, String value) {
         settings.put(key, value);
+        // A node drops uploaded segments from a filling disk, and no test may depend on how full the host's is.
+        if (key.equals("chronik.storage.url")) settings.putIfAbsent("chronik.storage.disk.percent", "100");
         return this;
     }
 
