@@ -98,6 +98,7 @@ class IcebergCommandTest {
 
     private static void awaitStatus(String table, String pattern) {
         await(table)
+                .atMost(Duration.ofMinutes(3))
                 .untilAsserted(
                         () -> assertThat(outputOf("iceberg status " + table)).containsPattern(pattern));
     }

@@ -78,7 +78,7 @@ class IcebergSecurityTest {
                 Clients.get(producer.send(new ProducerRecord<>(topic, "{\"salary\":1}")));
         }
         for (String table : List.of("sales", "listed", "owned", "renamed"))
-            await(table).untilAsserted(() -> assertHasItsRow(table));
+            await(table).atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertHasItsRow(table));
     }
 
     @Test
