@@ -60,7 +60,9 @@ public final class LogCompaction {
         CompactionPolicy policy = policy(highWatermark, keptOffset, nowMs);
         List<Segment> due = due(policy);
         if (due.isEmpty()) return Optional.empty();
-        running = new SegmentCompaction(log.context.files(), log.view(), due, policy, log.producers.lastOffsets());
+        int maxKeys = log.context.services().options().compactionKeys();
+        running = new SegmentCompaction(
+                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys);
         return Optional.of(running);
     }
 

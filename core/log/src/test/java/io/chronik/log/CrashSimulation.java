@@ -170,6 +170,7 @@ final class CrashSimulation {
                         d.quarantineMs(),
                         d.idleFileMs(),
                         journalHalfBytes,
+                        d.compactionKeys(),
                         TailOptions.NONE));
         this.togetherPercent = random.nextInt(3) * 30;
         this.journaledPercent = random.nextInt(4) * 30;

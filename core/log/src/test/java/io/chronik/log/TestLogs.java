@@ -110,6 +110,16 @@ public final class TestLogs {
 
     /// The defaults but for these.
     static LogStoreOptions options(long checkpointBytes, long idleFileMs) {
+        return options(checkpointBytes, idleFileMs, LogStoreOptions.defaults().compactionKeys());
+    }
+
+    /// The defaults, with a compaction that maps at most `keys` keys.
+    public static LogStoreOptions compacting(int keys) {
+        LogStoreOptions d = LogStoreOptions.defaults();
+        return options(d.checkpointBytes(), d.idleFileMs(), keys);
+    }
+
+    private static LogStoreOptions options(long checkpointBytes, long idleFileMs, int compactionKeys) {
         LogStoreOptions d = LogStoreOptions.defaults();
         return new LogStoreOptions(
                 d.maxOpenFiles(),
@@ -122,6 +132,7 @@ public final class TestLogs {
                 d.quarantineMs(),
                 idleFileMs,
                 d.journalHalfBytes(),
+                compactionKeys,
                 d.tails());
     }
 

@@ -406,6 +406,7 @@ public final class SimulatedNode {
                     1_000_000,
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
+                    LOG_DEFAULTS.compactionKeys(),
                     tails());
         }
 

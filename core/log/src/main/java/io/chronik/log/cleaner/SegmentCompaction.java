@@ -24,12 +24,10 @@ import org.slf4j.LoggerFactory;
 /// (`<base>.log.cleaned`) and fsyncs them.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
-/// affects the log. Memory is bounded: if there are too many keys, the first pass stops early and the next
-/// compaction continues from there.
+/// affects the log. Memory is bounded: if there are too many keys, the first pass stops early, the batches from
+/// there on are copied as they are, and the next compaction continues with them.
 public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
-    private static final int MAX_KEYS = 1 << 20;
-
     private static final int LOAD_BYTES = 1 << 20;
 
     private final LogFiles files;
@@ -53,13 +51,14 @@ public final class SegmentCompaction implements Compaction {
             LogView log,
             List<Segment> sources,
             CompactionPolicy policy,
-            Map<Long, Long> lastOffsetOfProducer) {
+            Map<Long, Long> lastOffsetOfProducer,
+            int maxKeys) {
         this.files = files;
         this.log = log;
         this.sources = List.copyOf(sources);
         this.settings = policy.settings();
         this.firstDirtyOffset = policy.firstDirtyOffset();
-        this.newest = new KeyOffsets(MAX_KEYS);
+        this.newest = new KeyOffsets(maxKeys);
         this.transactions = new TransactionSweep(log);
         this.filter = new CompactionFilter(
                 newest,
@@ -185,12 +184,17 @@ public final class SegmentCompaction implements Compaction {
             for (Segment source : group) {
                 filter.enter(source);
                 walk(source, batch -> {
-                    output.add(filter.apply(batch));
+                    output.add(isMapped(batch) ? filter.apply(batch) : batch);
                     output.yieldToCommits();
                     return true;
                 });
             }
             outputs.add(output.finish());
         }
+    }
+
+    /// The older values of a key that was not mapped are still in the log, so its tombstone must not begin to expire.
+    private boolean isMapped(ByteBuffer batch) {
+        return BatchHeader.baseOffset(batch, 0) < cleanEndOffset;
     }
 }

@@ -12,6 +12,7 @@ package io.chronik.log.config;
 /// @param quarantineMs how long a quarantined partition is kept
 /// @param idleFileMs an unused segment file is closed after at most twice this time
 /// @param journalHalfBytes the size of each half of the commit journal; 0 disables it
+/// @param compactionKeys how many keys one compaction maps; further ones wait for the next
 /// @param tails how the newest records of the logs are kept in memory
 public record LogStoreOptions(
         int maxOpenFiles,
@@ -24,6 +25,7 @@ public record LogStoreOptions(
         long quarantineMs,
         long idleFileMs,
         int journalHalfBytes,
+        int compactionKeys,
         TailOptions tails) {
     public static LogStoreOptions defaults() {
         long day = 24L * 60 * 60 * 1000;
@@ -38,6 +40,7 @@ public record LogStoreOptions(
                 day,
                 5_000,
                 32 << 20,
+                1 << 20,
                 TailOptions.of(-1, true));
     }
 
@@ -53,6 +56,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 journalHalfBytes,
+                compactionKeys,
                 tails);
     }
 
@@ -68,6 +72,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 changed,
+                compactionKeys,
                 tails);
     }
 
@@ -83,6 +88,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 journalHalfBytes,
+                compactionKeys,
                 changed);
     }
 
@@ -99,6 +105,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 Integer.MAX_VALUE, // A file that stays open can be used after it was deleted.
                 0,
+                compactionKeys,
                 TailOptions.NONE);
     }
 }

@@ -239,6 +239,42 @@ class CompactedTransactionsTest {
                 .satisfies(known -> assertThat(known.producerEpoch()).isEqualTo(producer.epoch()));
     }
 
+    @Test
+    void nothingBeyondTheMappedKeysIsTouched() throws IOException {
+        // Given: a tombstone, an aborted record and markers, behind more keys than four compactions map.
+        log = logs.with(TestLogs.compacting(2)).open(SETTINGS);
+        for (int i = 0; i < 10; i++) producer.write(log, nowMs, record("key" + i, "old"));
+        producer.commit(log, nowMs);
+        long begin = log.view().endOffset();
+        producer.write(log, nowMs, record("key1", "aborted"));
+        producer.abort(log, nowMs);
+        producer.write(log, nowMs, record("key0", null));
+        producer.commit(log, nowMs);
+        fill();
+        ByteBuffer before = bytes(begin, begin + 4);
+
+        // When
+        for (int i = 0; i < 4; i++) {
+            assertThat(compact()).isTrue();
+            nowMs += RETENTION_MS;
+        }
+
+        // Then
+        assertThat(log.view().cleanEndOffset()).isEqualTo(8);
+        assertThat(bytes(begin, begin + 4)).isEqualTo(before);
+        assertThat(committed()).doesNotContainKey("key0").containsEntry("key1", "old");
+    }
+
+    private ByteBuffer bytes(long fromOffset, long endOffset) throws IOException {
+        ByteBuffer all = ByteBuffer.allocate((int) log.view().sizeBytes());
+        for (long offset = fromOffset; offset < endOffset; offset++) {
+            try (LogSlice batch = log.view().read(offset, Long.MAX_VALUE, 1, true)) {
+                all.put(batch.copy());
+            }
+        }
+        return all.flip();
+    }
+
     // ---- All of it, at random ----
 
     /// What was written, by offset. A transaction's fate is in its list, which is shared by its records.
@@ -248,6 +284,15 @@ class CompactedTransactionsTest {
     void theNewestCommittedValuesStayThroughAnyNumberOfPasses() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             setUp();
+            new RandomRun(seed).run();
+        }
+    }
+
+    @Test
+    void theyAlsoStayWhenAPassMapsOnlySomeOfTheKeys() throws IOException {
+        for (int seed = 0; seed < 20; seed++) {
+            setUp();
+            log = logs.with(TestLogs.compacting(1 + seed % 5)).open(SETTINGS);
             new RandomRun(seed).run();
         }
     }

@@ -240,6 +240,21 @@ class CompactionTest {
     }
 
     /// The timestamp of the newest record of each key.
+    @Test
+    void aTombstoneBeyondTheMappedKeysOutlivesTheOldValueOfItsKey() throws IOException {
+        // Given: a compaction maps a tenth of the keys between a value and its tombstone.
+        log = logs.with(TestLogs.compacting(20)).open(SETTINGS);
+        put("deleted", "old");
+        for (int i = 0; i < 200; i++) put("other" + i, "value");
+        delete("deleted");
+        putMany(600);
+
+        // When, Then: each compaction runs after the delete horizons that the one before has set.
+        for (long nowMs = 2000; compact(nowMs) >= 0; nowMs += 2 * DAY_MS)
+            assertThat(table(log.view())).isEqualTo(expected);
+        assertThat(log.view().cleanEndOffset()).isGreaterThan(201);
+    }
+
     private Map<String, Long> times() throws IOException {
         Map<String, Long> times = new TreeMap<>();
         for (Record record : records(log.view())) {
