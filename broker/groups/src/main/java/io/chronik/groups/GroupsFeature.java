@@ -20,7 +20,7 @@ import io.chronik.groups.streams.StreamsApis;
 import io.chronik.groups.streams.StreamsAuthorization;
 import io.chronik.groups.streams.StreamsTopicCreator;
 import io.chronik.host.config.NodeSettings;
-import io.chronik.server.coordinator.Coordinators;
+import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;

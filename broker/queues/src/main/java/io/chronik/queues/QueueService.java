@@ -8,6 +8,8 @@ import io.chronik.host.config.TopicSettings;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.partitions.api.records.LeaderHints;
+import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.queues.api.ShareApis;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.QueueSettings;
@@ -18,8 +20,6 @@ import io.chronik.queues.runtime.SharePartitions;
 import io.chronik.queues.session.ShareSessions;
 import io.chronik.queues.state.ShareSettings;
 import io.chronik.queues.state.StateStore;
-import io.chronik.server.api.records.LeaderHints;
-import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.feature.ClusterContext;
 import org.apache.kafka.common.internals.Topic;
 

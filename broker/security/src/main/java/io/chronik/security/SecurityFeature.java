@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.api.request.ApiHandler;
 import io.chronik.host.config.sasl.SaslListeners;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.security.api.SecurityApis;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.feature.SecurityProvider;

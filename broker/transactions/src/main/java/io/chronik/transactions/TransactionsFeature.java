@@ -4,7 +4,7 @@ import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.server.coordinator.Coordinators;
+import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;

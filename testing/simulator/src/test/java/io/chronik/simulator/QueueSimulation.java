@@ -1,7 +1,7 @@
 package io.chronik.simulator;
 
-import io.chronik.server.repair.RepairStatus;
-import io.chronik.server.repair.Repairs;
+import io.chronik.partitions.repair.RepairStatus;
+import io.chronik.partitions.repair.Repairs;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;

@@ -9,7 +9,7 @@ import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.recovery.Survivor;
 import io.chronik.queues.state.StoredShareStates;
-import io.chronik.server.quorum.QuorumId;
+import io.chronik.quorum.QuorumId;
 import io.chronik.server.recovery.InternalFormats;
 import io.chronik.server.recovery.LogRepair;
 import io.chronik.server.recovery.LogSurvey;

@@ -5,7 +5,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.ImageDigest;
-import io.chronik.server.quorum.MetadataLog;
+import io.chronik.quorum.MetadataLog;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.server.partitions.TopicSettingsSource;
+import io.chronik.partitions.TopicSettingsSource;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.links.SimulatedLink;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.chronik.groups.api;
 
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.api.AuthorizedOperations;
-import io.chronik.server.coordinator.CoordinatorRequest;
-import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.partitions.api.AuthorizedOperations;
+import io.chronik.partitions.coordinator.CoordinatorRequest;
+import io.chronik.partitions.coordinator.CoordinatorTopic;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

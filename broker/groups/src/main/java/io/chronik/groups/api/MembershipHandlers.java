@@ -2,8 +2,8 @@ package io.chronik.groups.api;
 
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.coordinator.CoordinatorRequest;
-import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.partitions.coordinator.CoordinatorRequest;
+import io.chronik.partitions.coordinator.CoordinatorTopic;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.JoinGroupResponseData;

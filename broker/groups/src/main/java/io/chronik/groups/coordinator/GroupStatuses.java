@@ -1,6 +1,6 @@
 package io.chronik.groups.coordinator;
 
-import io.chronik.server.coordinator.Results;
+import io.chronik.partitions.coordinator.Results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.chronik.groups.coordinator;
 import io.chronik.base.Lane;
 import io.chronik.groups.sharestate.StartOffsets;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

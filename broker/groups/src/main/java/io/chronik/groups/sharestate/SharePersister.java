@@ -1,7 +1,7 @@
 package io.chronik.groups.sharestate;
 
-import io.chronik.server.coordinator.Results;
-import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.partitions.coordinator.Results;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -18,7 +18,7 @@ import io.chronik.groups.streams.StreamsTopicCreator;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.server.controller.Requester;
+import io.chronik.quorum.controller.Requester;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

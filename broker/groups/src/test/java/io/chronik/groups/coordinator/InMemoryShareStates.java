@@ -2,7 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.groups.sharestate.SharePersister;
 import io.chronik.groups.sharestate.SharePorts;
-import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

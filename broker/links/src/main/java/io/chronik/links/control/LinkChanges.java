@@ -12,7 +12,7 @@ import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.memory.MemoryLimits;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.ArrayList;
 import java.util.List;

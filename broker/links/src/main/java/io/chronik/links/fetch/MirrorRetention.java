@@ -1,9 +1,9 @@
 package io.chronik.links.fetch;
 
+import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
-import io.chronik.server.holds.Holds;
 import java.util.concurrent.CompletableFuture;
 
 /// Has a mirror follow its source's log start offset, as far as its holds allow. Runs on the partition's lane.

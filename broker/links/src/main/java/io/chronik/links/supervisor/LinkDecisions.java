@@ -10,7 +10,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
-import io.chronik.server.controller.ControllerRequest.Context;
+import io.chronik.quorum.controller.ControllerRequest.Context;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import java.net.InetAddress;

@@ -15,7 +15,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
-import io.chronik.server.controller.ControllerRequest.Context;
+import io.chronik.quorum.controller.ControllerRequest.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

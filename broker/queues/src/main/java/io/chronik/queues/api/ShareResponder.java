@@ -1,13 +1,13 @@
 package io.chronik.queues.api;
 
 import io.chronik.net.ClientRequest;
+import io.chronik.partitions.api.records.FetchMeter;
+import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.runtime.Delivery;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.session.PartitionResult;
 import io.chronik.queues.session.ShareResult;
-import io.chronik.server.api.records.FetchMeter;
-import io.chronik.server.api.records.LeaderHints;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.peer.PeerConnection;
 import io.chronik.net.peer.PeerNetwork.Purpose;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

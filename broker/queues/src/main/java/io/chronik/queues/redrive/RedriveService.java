@@ -16,7 +16,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
+import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.redrive.Redriven;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.WallClock;
-import io.chronik.server.api.records.PartitionLookup;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 

@@ -2,9 +2,9 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
+import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.records.PartitionLookup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

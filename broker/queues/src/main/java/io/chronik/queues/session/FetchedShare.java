@@ -1,10 +1,10 @@
 package io.chronik.queues.session;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.SharePartitionLeader;
 import io.chronik.queues.runtime.ShareShard;
-import io.chronik.server.fetch.ReadPermissions;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.chronik.queues.session;
 
 import io.chronik.net.ClientRequest;
+import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.runtime.PartitionId;
-import io.chronik.server.fetch.ReadPermissions;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.requests.ApiError;

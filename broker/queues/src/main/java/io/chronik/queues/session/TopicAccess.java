@@ -2,8 +2,8 @@ package io.chronik.queues.session;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.queues.runtime.PartitionId;
-import io.chronik.server.fetch.ReadPermissions;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Whether a partition exists, and a client may read it.

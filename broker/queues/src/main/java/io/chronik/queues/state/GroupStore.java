@@ -1,6 +1,6 @@
 package io.chronik.queues.state;
 
-import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;

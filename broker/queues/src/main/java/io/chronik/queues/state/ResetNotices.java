@@ -7,7 +7,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -8,7 +8,7 @@ import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.response.ErrorResponses;
-import io.chronik.server.coordinator.Coordinators;
+import io.chronik.partitions.coordinator.Coordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

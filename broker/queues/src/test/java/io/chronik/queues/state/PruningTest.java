@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.metadata.TrashCommand;
-import io.chronik.server.coordinator.ShareStateAdmin;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static io.chronik.queues.state.StateCluster.key;
 import static io.chronik.queues.state.Writes.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import io.chronik.queues.partition.stored.ListedRange;
 import io.chronik.queues.partition.stored.StateExtension;
 import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.queues.partition.stored.StoredState;
-import io.chronik.server.coordinator.ShareStateAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.TokenSecret;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

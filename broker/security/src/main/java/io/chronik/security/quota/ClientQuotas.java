@@ -5,8 +5,8 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.ConnectionAuthenticator;
-import io.chronik.server.quota.QuotaTable;
-import io.chronik.server.quota.TokenBuckets;
+import io.chronik.quorum.quota.QuotaTable;
+import io.chronik.quorum.quota.TokenBuckets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

@@ -9,7 +9,7 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.ConnectionAdmission;
-import io.chronik.server.quota.TokenBuckets;
+import io.chronik.quorum.quota.TokenBuckets;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.api.Apis;
+import io.chronik.partitions.api.Apis;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.TopicLookup;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.host.startup.StartFailure;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.TestCluster;
 import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.controller.MetadataService;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.NodeContext;

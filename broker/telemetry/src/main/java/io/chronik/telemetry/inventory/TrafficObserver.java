@@ -5,7 +5,7 @@ import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.DelegatingRequest;
 import io.chronik.net.response.ErrorResponses;
-import io.chronik.server.api.RequestObserver;
+import io.chronik.partitions.api.RequestObserver;
 import io.chronik.telemetry.payload.DecodedPush;
 import java.util.Map;
 import java.util.Optional;

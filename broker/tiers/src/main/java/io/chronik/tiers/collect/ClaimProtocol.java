@@ -3,7 +3,7 @@ package io.chronik.tiers.collect;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.tiers.owner.OwnerMarker;
 import io.chronik.tiers.owner.Takeover;
 import java.util.List;

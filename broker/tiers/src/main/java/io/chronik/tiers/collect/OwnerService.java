@@ -8,7 +8,7 @@ import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.tiers.owner.OwnerMarker;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.tiers.owner.Heartbeat;
 import io.chronik.tiers.owner.OriginalCluster;
 import io.chronik.tiers.owner.OwnerMarker;

@@ -2,9 +2,9 @@ package io.chronik.tiers.copy;
 
 import io.chronik.base.Backoff;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.partitions.RemoteParts;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.partitions.RemoteParts;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.chronik.tiers.copy;
 
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.partitions.RemoteParts;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import java.util.ArrayList;

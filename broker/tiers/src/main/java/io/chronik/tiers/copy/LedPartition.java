@@ -2,9 +2,9 @@ package io.chronik.tiers.copy;
 
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.partitions.RemoteParts;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.partitions.RemoteParts;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.upkeep.CopyUpkeep;

@@ -1,9 +1,9 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.base.Lane;
+import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
-import io.chronik.server.holds.Holds;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.coordinator.Results;
+import io.chronik.partitions.coordinator.Results;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.server.controller.InMemoryMetadata;
+import io.chronik.quorum.controller.InMemoryMetadata;
 import io.chronik.tiers.collect.TestCluster.Node;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;

@@ -2,7 +2,7 @@ package io.chronik.transactions.api;
 
 import io.chronik.api.request.ApiHandler;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.partitions.coordinator.CoordinatorRequest;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.ProducerIds;
 import org.apache.kafka.common.message.InitProducerIdRequestData;

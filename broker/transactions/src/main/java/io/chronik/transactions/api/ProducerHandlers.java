@@ -1,9 +1,9 @@
 package io.chronik.transactions.api;
 
 import io.chronik.net.ClientRequest;
-import io.chronik.server.coordinator.CoordinatorRequest;
-import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.coordinator.Coordinators;
+import io.chronik.partitions.coordinator.CoordinatorRequest;
+import io.chronik.partitions.coordinator.CoordinatorTopic;
+import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;

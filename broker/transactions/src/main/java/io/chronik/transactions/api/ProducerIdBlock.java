@@ -2,8 +2,8 @@ package io.chronik.transactions.api;
 
 import io.chronik.base.Lane;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.controller.ControllerRequests;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.ControllerRequests;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.transactions.coordinator.ProducerIds;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -2,9 +2,9 @@ package io.chronik.transactions.api;
 
 import io.chronik.net.ClientRequest;
 import io.chronik.net.response.ErrorResponses;
-import io.chronik.server.coordinator.CoordinatorRequest;
-import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.coordinator.Results;
+import io.chronik.partitions.coordinator.CoordinatorRequest;
+import io.chronik.partitions.coordinator.CoordinatorTopic;
+import io.chronik.partitions.coordinator.Results;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.TransactionFilter;
 import io.chronik.transactions.coordinator.Transactions;

@@ -3,7 +3,7 @@ package io.chronik.transactions.api;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.controller.trash.MissedMarkers;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.trash.TrashChange;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.response.ErrorResponses;
-import io.chronik.server.coordinator.Results;
+import io.chronik.partitions.coordinator.Results;
 import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import io.chronik.transactions.coordinator.TransactionShard.Outcome;

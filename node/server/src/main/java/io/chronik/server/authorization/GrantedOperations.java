@@ -2,7 +2,7 @@ package io.chronik.server.authorization;
 
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
-import io.chronik.server.api.AuthorizedOperations;
+import io.chronik.partitions.api.AuthorizedOperations;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.Resource;

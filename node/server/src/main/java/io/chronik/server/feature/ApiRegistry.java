@@ -6,8 +6,8 @@ import io.chronik.api.request.ServiceRequests;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.host.startup.StartFailure;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.api.ProtocolExtensions;
-import io.chronik.server.api.RequestObserver;
+import io.chronik.partitions.api.ProtocolExtensions;
+import io.chronik.partitions.api.RequestObserver;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import java.util.Collections;
@@ -75,7 +75,8 @@ public final class ApiRegistry implements ServiceRequests {
     }
 
     /// Like [#add], for an API that nodes also send to each other. The internal listener serves it without ACLs. It
-    /// advertises its APIs before features are installed, so [Apis][io.chronik.server.api.Apis] must list this one.
+    /// advertises its APIs before features are installed, so [Apis][io.chronik.partitions.api.Apis] must list this
+    /// one.
     public void addInterBroker(ApiAuthorization<?, ?> authorization, ApiHandler handler) {
         add(authorization, handler);
         all.forNodes.put(authorization.api(), GuardedRequest.around(handler, guard));

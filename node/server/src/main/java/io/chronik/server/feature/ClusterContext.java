@@ -8,13 +8,13 @@ import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.net.peer.PeerAddresses;
 import io.chronik.net.peer.PeerNetwork;
-import io.chronik.server.api.AdvertisedAddress;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.coordinator.Coordinators;
-import io.chronik.server.coordinator.InternalTopicCreator;
+import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.api.AdvertisedAddress;
+import io.chronik.partitions.coordinator.Coordinators;
+import io.chronik.partitions.coordinator.InternalTopicCreator;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.memory.NodeMemory;
-import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.security.NodeSecurity;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,8 +3,8 @@ package io.chronik.server.feature;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.source.ImageListener;
-import io.chronik.server.controller.ControllerRequest;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.ControllerRequest;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 

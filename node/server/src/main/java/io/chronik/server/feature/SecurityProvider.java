@@ -1,7 +1,7 @@
 package io.chronik.server.feature;
 
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.controller.MetadataService;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.tls.NodeTls;
 

@@ -2,8 +2,8 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.partitions.LeadershipListener;
 import io.chronik.replication.Partition;
-import io.chronik.server.partitions.LeadershipListener;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

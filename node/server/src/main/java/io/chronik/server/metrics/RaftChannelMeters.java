@@ -1,7 +1,7 @@
 package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
-import io.chronik.server.quorum.transport.MeteredTransport;
+import io.chronik.quorum.transport.MeteredTransport;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -2,8 +2,8 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
-import io.chronik.server.replica.ReplicaKey;
-import io.chronik.server.replica.ReplicationMeter;
+import io.chronik.partitions.replica.ReplicaKey;
+import io.chronik.partitions.replica.ReplicationMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

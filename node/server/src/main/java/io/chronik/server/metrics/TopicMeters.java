@@ -2,8 +2,8 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
-import io.chronik.server.api.records.FetchMeter;
-import io.chronik.server.api.records.ProduceMeter;
+import io.chronik.partitions.api.records.FetchMeter;
+import io.chronik.partitions.api.records.ProduceMeter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

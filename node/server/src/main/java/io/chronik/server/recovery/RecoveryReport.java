@@ -8,7 +8,7 @@ import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.Regrowth;
-import io.chronik.server.quorum.directory.StoredMetadata;
+import io.chronik.quorum.directory.StoredMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

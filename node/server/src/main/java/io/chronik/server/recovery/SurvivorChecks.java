@@ -2,10 +2,10 @@ package io.chronik.server.recovery;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import io.chronik.server.quorum.QuorumId;
-import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.directory.BootstrapNode;
-import io.chronik.server.quorum.directory.StoredMetadata;
+import io.chronik.quorum.QuorumId;
+import io.chronik.quorum.address.NodeAddress;
+import io.chronik.quorum.directory.BootstrapNode;
+import io.chronik.quorum.directory.StoredMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

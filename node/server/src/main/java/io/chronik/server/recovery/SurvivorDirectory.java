@@ -2,12 +2,12 @@ package io.chronik.server.recovery;
 
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
-import io.chronik.server.quorum.NodeIdentity;
-import io.chronik.server.quorum.QuorumId;
-import io.chronik.server.quorum.directory.FenceMarker;
-import io.chronik.server.quorum.directory.MetadataDirectory;
-import io.chronik.server.quorum.directory.NodeProperties;
-import io.chronik.server.quorum.directory.StoredMetadata;
+import io.chronik.quorum.NodeIdentity;
+import io.chronik.quorum.QuorumId;
+import io.chronik.quorum.directory.FenceMarker;
+import io.chronik.quorum.directory.MetadataDirectory;
+import io.chronik.quorum.directory.NodeProperties;
+import io.chronik.quorum.directory.StoredMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -2,10 +2,10 @@ package io.chronik.server.scrub;
 
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.partitions.PartitionRegistry;
 import io.chronik.replication.Dispute;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.partitions.PartitionRegistry;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.chronik.server.scrub;
 
 import io.chronik.api.metrics.MetricFamilies;
-import io.chronik.server.repair.RepairStatus;
+import io.chronik.partitions.repair.RepairStatus;
 
 /// The metrics of scrubs and repairs on this node.
 final class ScrubMetrics {

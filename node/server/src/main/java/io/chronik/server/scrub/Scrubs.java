@@ -7,9 +7,9 @@ import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.partitions.repair.Repairs;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
-import io.chronik.server.repair.Repairs;
 import java.util.concurrent.TimeUnit;
 
 /// Connects the scrubber to a node. Nothing else of this package is loaded during a start.

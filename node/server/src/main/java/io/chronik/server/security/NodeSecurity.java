@@ -5,8 +5,8 @@ import io.chronik.host.config.Listener;
 import io.chronik.http.auth.MonitoringAuthorizer;
 import io.chronik.net.ConnectionAuthenticator;
 import io.chronik.net.listener.ListenerSecurity;
-import io.chronik.server.api.RequestInterceptor;
-import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.partitions.api.RequestInterceptor;
+import io.chronik.partitions.fetch.ReadAuthorizer;
 import org.apache.kafka.server.authorizer.Authorizer;
 
 /// Authentication, authorization and quotas, as the server needs them. The security feature provides the only

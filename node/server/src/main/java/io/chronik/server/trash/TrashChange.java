@@ -7,7 +7,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.trash.MissedMarkers;
 import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.controller.trash.TrashPurges;
-import io.chronik.server.controller.ControllerRequest;
+import io.chronik.quorum.controller.ControllerRequest;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.List;
 import java.util.Optional;

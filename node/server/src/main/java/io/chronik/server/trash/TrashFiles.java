@@ -3,7 +3,7 @@ package io.chronik.server.trash;
 import io.chronik.log.ClosedPartitions;
 import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

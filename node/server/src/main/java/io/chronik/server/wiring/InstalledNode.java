@@ -2,11 +2,11 @@ package io.chronik.server.wiring;
 
 import io.chronik.api.client.InternalClient;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.partitions.coordinator.Coordinators;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.balancing.Balancing;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;

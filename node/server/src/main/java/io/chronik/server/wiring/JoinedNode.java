@@ -2,15 +2,15 @@ package io.chronik.server.wiring;
 
 import io.chronik.host.config.NodeConfig;
 import io.chronik.net.peer.PeerAddresses;
+import io.chronik.partitions.replica.UncleanElections;
+import io.chronik.quorum.address.NodeAddress;
+import io.chronik.quorum.controller.MetadataService;
+import io.chronik.quorum.controller.PeerProbe;
+import io.chronik.quorum.directory.MetadataDirectoryPermissions;
 import io.chronik.server.clock.ClockExchange;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.controller.PeerProbe;
 import io.chronik.server.memory.HeapReport;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.directory.MetadataDirectoryPermissions;
-import io.chronik.server.replica.UncleanElections;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.host.lane.Interruptible;
-import io.chronik.server.quorum.address.NodeAddress;
+import io.chronik.quorum.address.NodeAddress;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.chronik.http.Mount;
 import io.chronik.http.Router;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.transport.BindFailure;
-import io.chronik.server.startup.Readiness;
+import io.chronik.quorum.startup.Readiness;
 import io.chronik.tls.HttpTls;
 import java.net.InetSocketAddress;
 import java.util.Objects;

@@ -4,14 +4,14 @@ import io.chronik.api.Lifecycle;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.partitions.LateTransactions;
-import io.chronik.server.partitions.PartitionMaintenance;
-import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.repair.Repairs;
-import io.chronik.server.replica.ReplicaFetchSettings;
-import io.chronik.server.replica.ReplicaFetchers;
-import io.chronik.server.replica.ReplicationMeter;
-import io.chronik.server.replica.ReplicationThrottles;
+import io.chronik.partitions.LateTransactions;
+import io.chronik.partitions.PartitionMaintenance;
+import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.repair.Repairs;
+import io.chronik.partitions.replica.ReplicaFetchSettings;
+import io.chronik.partitions.replica.ReplicaFetchers;
+import io.chronik.partitions.replica.ReplicationMeter;
+import io.chronik.partitions.replica.ReplicationThrottles;
 import java.util.function.Supplier;
 
 /// The partition replicas of a node, and the fetchers that replicate records from other nodes.

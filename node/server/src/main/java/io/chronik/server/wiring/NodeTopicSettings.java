@@ -4,7 +4,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.partitions.TopicSettingsSource;
+import io.chronik.partitions.TopicSettingsSource;
 
 /// The effective settings of a topic, from this node's configuration and the cluster's overrides.
 record NodeTopicSettings(NodeConfig config) implements TopicSettingsSource {

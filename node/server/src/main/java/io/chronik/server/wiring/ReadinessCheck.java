@@ -1,8 +1,8 @@
 package io.chronik.server.wiring;
 
 import io.chronik.metadata.controller.nodes.Impairment;
-import io.chronik.server.controller.MetadataService;
-import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.partitions.PartitionRegistry;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -12,7 +12,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
-import io.chronik.server.controller.InMemoryMetadata;
+import io.chronik.quorum.controller.InMemoryMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

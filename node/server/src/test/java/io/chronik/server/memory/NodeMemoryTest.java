@@ -11,7 +11,7 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.memory.MemoryLimits;
-import io.chronik.server.controller.InMemoryMetadata;
+import io.chronik.quorum.controller.InMemoryMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.chronik.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.quorum.MetadataLog;
-import io.chronik.server.quorum.transport.RaftTransport;
+import io.chronik.quorum.MetadataLog;
+import io.chronik.quorum.transport.RaftTransport;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -10,7 +10,7 @@ import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.server.holds.HoldReport;
+import io.chronik.partitions.holds.HoldReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -42,6 +42,8 @@ class ArchitectureTest {
                 "replication",
                 "coordinators",
                 "admin",
+                "quorum",
+                "partitions",
                 "server",
                 "groups",
                 "transactions",
@@ -108,6 +110,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
+                        "io.chronik.partitions.api..",
                         "io.chronik.server.api..",
                         "io.chronik.groups.api..",
                         "io.chronik.transactions.api..",
@@ -134,11 +137,13 @@ class ArchitectureTest {
         mayUse("tls", "base", "log", "metadata", "host", "net");
         mayUse("http", "base", "metadata", "admin", "host", "net");
         mayUse("api", BELOW_THE_NODE);
+        mayUse("quorum", "base", "log", "metadata", "replication", "host", "net");
+        mayUse("partitions", belowTheNodeAnd("quorum"));
         for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
-            mayUse(module, belowTheNodeAnd("server"));
+            mayUse(module, theNodeAnd());
         }
-        mayUse("tiers", belowTheNodeAnd("server", "objectstore"));
-        mayUse("console", belowTheNodeAnd("server", "schemas"));
+        mayUse("tiers", theNodeAnd("objectstore"));
+        mayUse("console", theNodeAnd("schemas"));
         for (String service : List.of("registry", "search", "sql")) {
             mayUse(service, belowTheNodeAnd("schemas", "objectstore", "cli.client", "cli.output"));
         }
@@ -155,6 +160,11 @@ class ArchitectureTest {
 
     private static String[] belowTheNodeAnd(String... others) {
         return Stream.concat(Stream.of(BELOW_THE_NODE), Stream.of(others)).toArray(String[]::new);
+    }
+
+    private static String[] theNodeAnd(String... others) {
+        return Stream.concat(Stream.of(belowTheNodeAnd("quorum", "partitions", "server")), Stream.of(others))
+                .toArray(String[]::new);
     }
 
     private static void mayUse(String module, String... others) {
@@ -196,7 +206,8 @@ class ArchitectureTest {
     @Test
     void onlyTheMetadataHostKnowsKafkaRaftAndOnlyGroupsKnowTheGroupCoordinator() {
         noClasses()
-                .that(resideOutsideOfPackages("io.chronik.server.quorum.."))
+                .that(resideOutsideOfPackages(
+                        "io.chronik.quorum", "io.chronik.quorum.[address|directory|host|raft|repair|transport]"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka.raft..")

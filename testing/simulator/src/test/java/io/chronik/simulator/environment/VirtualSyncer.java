@@ -3,7 +3,7 @@ package io.chronik.simulator.environment;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
-import io.chronik.server.handover.WatchedDisk;
+import io.chronik.partitions.handover.WatchedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

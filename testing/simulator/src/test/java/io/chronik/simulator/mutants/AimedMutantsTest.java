@@ -20,7 +20,7 @@ class AimedMutantsTest {
     private static final String REPAIR = "log.repair.SegmentRepairTest";
     private static final String START = "replication.LeaderStartTest";
     private static final String ELECTION = "metadata.controller.partitions.LogComparisonTest";
-    private static final String METADATA = "server.quorum.host.DamagedMetadataTest";
+    private static final String METADATA = "quorum.host.DamagedMetadataTest";
 
     static List<Arguments> repairs() {
         return List.of(
@@ -250,7 +250,7 @@ class AimedMutantsTest {
                                 "OfflineReplicas",
                                 "closedEpochs.getOrDefault(id, -1)",
                                 "-1"),
-                        "server.partitions.LostReplicasTest",
+                        "partitions.LostReplicasTest",
                         "aFollowerKeepsItsFilesWhileItsLastFetchCanBringItIntoTheIsr"),
                 aimed(
                         mutant("a trashed replica is believed", "NodeLifecycle", "else if (!clean)", "else if (false)"),
@@ -258,7 +258,7 @@ class AimedMutantsTest {
                         "aCrashWhileTheTopicIsInTheTrashCountsToo"),
                 aimed(
                         mutant("the last replica resigns by an old ISR", "LostReplicas", "isLast && ", "false && "),
-                        "server.partitions.LostReplicaReportTest",
+                        "partitions.LostReplicaReportTest",
                         "aReplicaThatHasBecomeTheLastInSyncDecidesAgain"),
                 aimed(
                         mutant("two logs without fsync are believed", "partitions/LogComparison", "? all :", "? 2 :"),

@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.output.Output;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.quorum.directory.NodeProperties;
+import io.chronik.quorum.directory.NodeProperties;
 import io.chronik.tls.ClusterTls;
 import io.chronik.tls.Pem;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.chronik.server.api.configs;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.chronik.server.api.internal;
 
 import io.chronik.net.ClientRequest;
 import io.chronik.net.RequestHandler;
-import io.chronik.server.api.Apis;
+import io.chronik.partitions.api.Apis;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The dispatch table of the internal listener, which is replaced during startup. The listener is bound before the

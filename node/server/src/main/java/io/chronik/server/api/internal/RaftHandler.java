@@ -2,7 +2,7 @@ package io.chronik.server.api.internal;
 
 import io.chronik.api.request.ApiHandler;
 import io.chronik.net.ClientRequest;
-import io.chronik.server.quorum.MetadataLog;
+import io.chronik.quorum.MetadataLog;
 import java.util.EnumSet;
 import java.util.Set;
 import org.apache.kafka.common.message.BeginQuorumEpochResponseData;

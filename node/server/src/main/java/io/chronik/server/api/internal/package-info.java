@@ -1,5 +1,5 @@
 /// The handlers of the internal listener, which only other nodes reach: Raft messages, registration, heartbeats and
-/// ISR changes. Replica fetches are in `server.replica`.
+/// ISR changes. Replica fetches are in `partitions.replica`.
 ///
 /// Start reading at [InternalApis].
 @NullMarked

@@ -3,9 +3,9 @@ package io.chronik.server.holds.status;
 import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Tags;
+import io.chronik.partitions.holds.HoldReport;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.server.holds.HoldReport;
 import java.util.EnumMap;
 import java.util.Map;
 

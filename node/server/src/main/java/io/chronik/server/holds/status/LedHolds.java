@@ -2,14 +2,14 @@ package io.chronik.server.holds.status;
 
 import io.chronik.admin.holds.TopicHolds;
 import io.chronik.metadata.TopicImage;
+import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.holds.HeldBytes;
+import io.chronik.partitions.holds.HoldReport;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
-import io.chronik.server.holds.HeldBytes;
-import io.chronik.server.holds.HoldReport;
-import io.chronik.server.partitions.PartitionRegistry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.RecordedRequest;
-import io.chronik.server.controller.InMemoryMetadata;
+import io.chronik.quorum.controller.InMemoryMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

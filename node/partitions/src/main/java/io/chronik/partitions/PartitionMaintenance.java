@@ -1,0 +1,235 @@
+package io.chronik.partitions;
+
+import io.chronik.api.records.HoldSource;
+import io.chronik.base.MemoryPool;
+import io.chronik.log.LogStore;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.RetentionReach;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.partitions.holds.Holds;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The periodic tasks over all replicas of this node. A background thread calls them, and another one compacts.
+public final class PartitionMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionMaintenance.class);
+
+    /// Longer than the Java client and librdkafka retry a batch by default.
+    private static final long IDLE_PRODUCER_MS = 300_000;
+    private static final long HOLDS_PATIENCE_MS = 1_000;
+    private static final double NEARLY_FULL = 0.75;
+    private static final String RETENTION_FAILED = "retention failed; it is retried at the next check";
+
+    private final LogStore store;
+    private final Collection<Partition> partitions;
+    private final MemoryPool producers;
+    private final Holds holds;
+
+    /// The replicas whose retention waits for their holds.
+    private final Set<Partition> expiring = ConcurrentHashMap.newKeySet();
+
+    /// The same for compaction.
+    private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
+
+    /// The replicas that are being compacted, and whether a retention check waits for that. Deleting a segment would
+    /// discard the compaction, so that one which outlasts the check interval could never finish.
+    private final Map<Partition, Boolean> compacting = new ConcurrentHashMap<>();
+
+    /// `partitions` is a live view of the open replicas.
+    PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers, Holds holds) {
+        this.holds = holds;
+        this.producers = producers;
+        this.store = store;
+        this.partitions = partitions;
+    }
+
+    /// Has each leader check for followers that have lagged for too long.
+    public void checkIsrs() {
+        for (Partition partition : partitions) {
+            PartitionView view = partition.view();
+            if (view.leading() && view.assignment().replicas().size() > 1) {
+                partition.lane().execute(partition::checkIsr);
+            }
+        }
+    }
+
+    /// When producer state nears its memory limit, drops that of idle producers to make room for new ones.
+    public void forgetIdleProducers() {
+        if (producers.usedBytes() <= producers.limit().bytes() * NEARLY_FULL) return;
+        for (Partition partition : partitions)
+            partition.lane().execute(() -> partition.forgetProducersIdleFor(IDLE_PRODUCER_MS));
+    }
+
+    /// Logs hanging transactions.
+    public void logLateTransactions(LateTransactions transactions) {
+        transactions.tell(partitions);
+    }
+
+    /// Writes the high watermark checkpoint.
+    public synchronized void writeHighWatermarks() {
+        for (Partition partition : partitions) {
+            store.noteHighWatermark(partition.id(), partition.view().highWatermark());
+        }
+        store.writeHighWatermarks();
+    }
+
+    /// Waits for a checkpoint that may have read the former value.
+    synchronized void forgetHighWatermark(TopicIdPartition id) {
+        store.forgetHighWatermark(id);
+    }
+
+    /// Applies retention to every partition, as far as its holds allow. Does not block.
+    public void deleteOldSegments() {
+        for (Partition partition : partitions) onLane(partition, RETENTION_FAILED, () -> expire(partition));
+    }
+
+    /// Holds are asked only about records that would leave the partition. A follower leaves that to its leader,
+    /// whose start offset it does not pass.
+    private void expire(Partition partition) {
+        if (defersRetention(partition)) return;
+        PartitionView view = partition.view();
+        boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
+        if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
+            partition.deleteOldSegments();
+            return;
+        }
+        long freeOffset = Math.max(view.log().startOffset(), view.startOffset());
+        // A restored copy stops being served once the replicas have its records, so it does not stand in for them.
+        boolean isRestored = RemoteParts.logOf(view).mode() == RemoteLog.Mode.RESTORED;
+        if (isRestored && view.startOffset() < view.log().startOffset()) {
+            partition.deleteOldSegments(freeOffset); // The older records in the store expire first.
+            return;
+        }
+        if (view.remote().isServed() && !needsLocalLog && !isRestored)
+            freeOffset = Math.max(freeOffset, view.remote().endOffset());
+        RetentionReach reach = partition.retentionReach();
+        if (reach.endOffset() <= freeOffset) holds.report().onUnheld(partition, Deleter.LOCAL_RETENTION);
+        else if (expiring.add(partition)) {
+            var wanted = new Deletion(
+                    Deleter.LOCAL_RETENTION,
+                    view.startOffset(),
+                    reach.endOffset(),
+                    reach.bySizeOffset(),
+                    reach.retentionMs());
+            CompletableFuture<Long> cleared =
+                    holds.clear(partition, wanted).whenComplete((_, _) -> expiring.remove(partition));
+            if (cleared.isDone()) freeOffset = Math.max(freeOffset, cleared.resultNow());
+            else {
+                var _ = cleared.thenAccept(offset -> onLane(partition, RETENTION_FAILED, () -> {
+                    if (partition.view().leaderEpoch() == view.leaderEpoch() && !defersRetention(partition))
+                        partition.deleteOldSegments(offset);
+                }));
+            }
+        }
+        partition.deleteOldSegments(freeOffset);
+    }
+
+    private boolean defersRetention(Partition partition) {
+        return compacting.replace(partition, true) != null;
+    }
+
+    /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
+    /// retention check, and a busy queue writes hundreds of MB in that time.
+    public void deletePrunedSegments() {
+        for (Partition partition : partitions) {
+            if (!partition.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) continue;
+            long startOffset = partition.view().log().startOffset();
+            if (startOffset > 0) deleteOldSegments(partition, startOffset);
+        }
+    }
+
+    /// Applies retention to one partition, but keeps all records from `keptOffset` on.
+    public static void deleteOldSegments(Partition partition, long keptOffset) {
+        onLane(partition, RETENTION_FAILED, () -> partition.deleteOldSegments(keptOffset));
+    }
+
+    /// Compacts the partitions that are due, one after the other.
+    public void compact() {
+        preparing.keySet().retainAll(partitions);
+        for (Partition partition : partitions) {
+            var prepared = preparing.computeIfAbsent(partition, this::prepareCompaction);
+            try {
+                Optional<Compaction> due =
+                        prepared.get(preparing.size() == 1 ? HOLDS_PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
+                if (preparing.remove(partition, prepared)) due.ifPresent(compaction -> compact(partition, compaction));
+            } catch (TimeoutException holdsAreSlow) {
+                // The next round takes it up.
+            } catch (ExecutionException e) {
+                preparing.remove(partition);
+                throw new CompletionException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
+    public CompletableFuture<Optional<Compaction>> prepareCompaction(Partition partition) {
+        return beforeCompaction(partition, partition::compactionEndOffset, 0L)
+                .thenCompose(endOffset -> holds.clear(
+                        partition,
+                        Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), endOffset)))
+                .thenCompose(keptOffset ->
+                        beforeCompaction(partition, () -> partition.prepareCompaction(keptOffset), Optional.empty()));
+    }
+
+    private static <T> CompletableFuture<T> beforeCompaction(Partition partition, Supplier<T> step, T afterFailure) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        onLane(partition, "could not start a compaction", () -> result.complete(step.get()));
+        partition.lane().execute(() -> result.complete(afterFailure));
+        return result;
+    }
+
+    private void compact(Partition partition, Compaction compaction) {
+        compacting.put(partition, false);
+        try {
+            compaction.run();
+            Runnable afterwards = holds.beforeRemoval(
+                            partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
+                    .join();
+            onLane(partition, "compaction failed", () -> {
+                partition.completeCompaction(compaction);
+                afterwards.run();
+            });
+        } finally {
+            onLane(partition, RETENTION_FAILED, () -> {
+                if (compacting.remove(partition, true)) expire(partition);
+                else compacting.remove(partition);
+            });
+        }
+    }
+
+    /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a
+    /// lane would stop the node, but this work can wait for the next attempt.
+    static void onLane(Partition partition, String whenFailed, Runnable event) {
+        partition.lane().execute(() -> {
+            try {
+                event.run();
+            } catch (LogFailure failure) {
+                LOG.atError()
+                        .setCause(failure)
+                        .addKeyValue("partition", partition.id())
+                        .log(whenFailed);
+            }
+        });
+    }
+}

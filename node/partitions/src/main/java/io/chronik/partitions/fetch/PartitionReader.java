@@ -1,0 +1,148 @@
+package io.chronik.partitions.fetch;
+
+import io.chronik.api.request.ErrorMapping;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.read.NotLoaded;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.read.ReadResult;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.response.SliceRecords;
+import io.chronik.partitions.fetch.FetchTerms.Client;
+import io.chronik.replication.PartitionView;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.protocol.Errors;
+
+/// Adds the records to the partitions of a response, up to the offset that the consumer may see.
+final class PartitionReader {
+    /// This much must be cached beyond a read. Otherwise its pages may be read-ahead that is still in progress.
+    private static final int CACHED_BEYOND_BYTES = 4 << 20;
+
+    /// An event loop verifies no more than this of one response.
+    private static final int VERIFIED_ON_LOOP_BYTES = 512 << 10;
+
+    enum Outcome {
+        /// There is enough to respond.
+        ENOUGH,
+        TOO_LITTLE,
+        /// There are no records, and some are being downloaded.
+        LOADING,
+        /// The next partition may have to wait for the disk. Those before it keep their records.
+        NEEDS_DISK
+    }
+
+    private PartitionReader() {}
+
+    /// Reads those of `partitions` that have no records yet, in order and up to the size limits, and replaces those
+    /// that fail. The first batch is returned even if it is larger, so that a consumer can always make progress.
+    static Outcome readAll(List<FetchedPartition> partitions, FetchTerms terms, boolean mayBlock) {
+        long bytes = 0;
+        boolean urgent = false;
+        boolean loading = false;
+        for (int i = 0; i < partitions.size(); i++) {
+            FetchedPartition partition = partitions.get(i);
+            PartitionView view = partition.readable();
+            FetchTarget target = partition.target();
+            int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
+            if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
+                LogView log = view.whole();
+                if (!mayBlock && needsDisk(log, view.log(), target.fetchOffset(), maxBytes, bytes))
+                    return Outcome.NEEDS_DISK;
+                if (mayBlock) log.awaitReadTurn(target.fetchOffset(), maxBytes);
+                partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
+                partitions.set(i, partition);
+            }
+            bytes += partition.sizeBytes();
+            urgent |= partition.urgent();
+            loading |= partition.loading();
+        }
+        if (loading && bytes == 0 && !urgent) return Outcome.LOADING;
+        boolean enough = urgent || bytes >= terms.minBytes() || (bytes > 0 && leftAny(partitions, terms.client()));
+        return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
+    }
+
+    private static boolean needsDisk(LogView log, LogView local, long offset, int maxBytes, long readBytes) {
+        if (log.isInMemory(offset)) return false;
+        if (!log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES)) return true;
+        try (LogSlice slice = local.locate(offset, Long.MAX_VALUE, maxBytes, true)) {
+            return readBytes + slice.sizeBytes() > VERIFIED_ON_LOOP_BYTES;
+        } catch (LogDamaged | LogFailure forTheReadToReport) {
+            return true;
+        }
+    }
+
+    private static FetchedPartition read(
+            FetchedPartition partition, LogView log, long limit, int maxBytes, boolean atLeastOne, Client client) {
+        long offset = partition.target().fetchOffset();
+        ReadAhead ahead = partition.source().readAhead;
+        PartitionView view = partition.readable();
+        LogSlice verified = ahead == null || view == null ? null : ahead.take(view, offset, limit, maxBytes);
+        try {
+            return switch (verified != null ? verified : log.tryRead(offset, limit, maxBytes, atLeastOne)) {
+                case LogSlice slice -> {
+                    partition.data().setRecords(SliceRecords.orEmpty(slice));
+                    if (client.readsCommitted() && slice.sizeBytes() > 0)
+                        partition.data().setAbortedTransactions(aborted(log, slice, offset, limit));
+                    yield partition;
+                }
+                case ReadResult.Pending(var ready) -> partition.awaiting(ready);
+                case ReadResult.OutOfRange _ -> failed(partition, Errors.OFFSET_OUT_OF_RANGE);
+            };
+        } catch (NotLoaded abortedTransactions) {
+            partition.release();
+            return partition.awaiting(abortedTransactions.ready());
+        } catch (LogDamaged | LogFailure failure) {
+            partition.release();
+            return failed(partition, ErrorMapping.of(failure));
+        }
+    }
+
+    /// Covers everything up to the readable limit, which can include records that did not fit into this response.
+    private static List<AbortedTransaction> aborted(LogView log, LogSlice slice, long fromOffset, long toOffset) {
+        var aborted = log.aborted(slice, fromOffset, toOffset);
+        if (aborted.isEmpty()) return List.of();
+        return aborted.stream()
+                .map(one ->
+                        new AbortedTransaction().setProducerId(one.producerId()).setFirstOffset(one.firstOffset()))
+                .toList();
+    }
+
+    /// Gives the partitions that are loading an error after which the client asks again.
+    static void failLoading(List<FetchedPartition> partitions) {
+        for (int i = 0; i < partitions.size(); i++)
+            if (partitions.get(i).loading()) partitions.set(i, failed(partitions.get(i), Errors.OFFSET_NOT_AVAILABLE));
+    }
+
+    private static FetchedPartition failed(FetchedPartition partition, Errors error) {
+        FetchTarget target = partition.target();
+        return new FetchedPartition(partition.source(), target, PartitionCheck.failed(target, error), null);
+    }
+
+    /// Whether a size limit or the end of a segment left records unread. Waiting would then not enlarge the
+    /// response.
+    private static boolean leftAny(List<FetchedPartition> partitions, Client client) {
+        for (FetchedPartition partition : partitions) {
+            PartitionView view = partition.readable();
+            if (view != null && left(partition.target(), view.log(), client.limit(view), partition.sizeBytes()))
+                return true;
+        }
+        return false;
+    }
+
+    /// Whether the `readBytes` from the fetch offset do not include the last batch below `limitOffset`. They
+    /// include it exactly if the same read without that batch is shorter. Unreadable data counts as left, so that
+    /// the next fetch reports the error. So does data below the local log.
+    private static boolean left(FetchTarget target, LogView log, long limitOffset, int readBytes) {
+        if (readBytes == 0 || target.fetchOffset() < log.startOffset()) return true;
+        try (LogSlice last = log.locate(limitOffset - 1, limitOffset, 0, true)) {
+            if (last.baseOffset() <= target.fetchOffset()) return false;
+            try (LogSlice others = log.locate(target.fetchOffset(), last.baseOffset(), readBytes, true)) {
+                return others.sizeBytes() == readBytes;
+            }
+        } catch (OffsetOutOfRange | LogDamaged | LogFailure unreadable) {
+            return true;
+        }
+    }
+}

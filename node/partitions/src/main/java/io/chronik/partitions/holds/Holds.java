@@ -1,0 +1,151 @@
+package io.chronik.partitions.holds;
+
+import io.chronik.api.records.HoldSource;
+import io.chronik.log.LogStore;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.WallClock;
+import io.chronik.replication.holds.Clearance;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.replication.holds.HoldPolicy;
+import io.chronik.replication.holds.Pressure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A node's registry of [HoldSource]s. It collects their holds for a deletion, and has [HoldPolicy] decide.
+/// Thread-safe; it has no thread of its own, and responds at once if all sources do and nothing is held.
+public final class Holds {
+    private static final Logger LOG = LoggerFactory.getLogger(Holds.class);
+
+    /// A node that starts with a full disk gives its sources this long to tell what they need.
+    private static final long UNKNOWN_PATIENCE_MS = 180_000;
+
+    private final List<HoldSource> sources = new CopyOnWriteArrayList<>();
+    private final HoldReport report = new HoldReport();
+    private final WallClock clock;
+    private final Supplier<LogStore.Usage> disk;
+    private final Executor workers;
+
+    /// `workers` measure the disk and the logs.
+    public Holds(WallClock clock, Supplier<LogStore.Usage> disk, Executor workers) {
+        this.clock = clock;
+        this.disk = disk;
+        this.workers = workers;
+    }
+
+    /// Only later deletions ask `source`.
+    public void register(HoldSource source) {
+        sources.add(source);
+    }
+
+    public HoldReport report() {
+        return report;
+    }
+
+    /// See [HoldSource#needsLocalLog].
+    public boolean needLocalLog() {
+        return sources.stream().anyMatch(HoldSource::needsLocalLog);
+    }
+
+    /// Completes, on any thread, with the offset below which `wanted` may go ahead. It never fails.
+    public CompletableFuture<Long> clear(Partition partition, Deletion wanted) {
+        CompletableFuture<List<Hold>> collected = collect(partition, wanted, source -> source.holds(partition, wanted));
+        // A response may arrive on an event loop, where the caller must not go on to delete files.
+        return (collected.isDone() ? collected : collected.thenApplyAsync(holds -> holds, workers))
+                .thenCompose(holds -> {
+                    if (!holds.isEmpty())
+                        return CompletableFuture.supplyAsync(() -> decide(partition, wanted, holds), workers);
+                    report.onUnheld(partition, wanted.deleter());
+                    return CompletableFuture.completedFuture(wanted.endOffset());
+                })
+                .exceptionally(failure -> {
+                    LOG.atWarn()
+                            .setCause(failure)
+                            .addKeyValue("partition", partition.id())
+                            .log("cannot measure held records; they are kept until the next check");
+                    return wanted.fromOffset();
+                });
+    }
+
+    /// The holds that `wanted` would meet. It never fails.
+    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+        return collect(partition, wanted, source -> source.preview(partition, wanted))
+                .thenApply(holds -> HoldPolicy.decide(wanted, holds, Pressure.NONE, clock.retentionNowMs())
+                        .holding());
+    }
+
+    /// See [HoldSource#beforeRemoval].
+    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, HoldSource.Cause cause) {
+        CompletableFuture<Runnable> all = CompletableFuture.completedFuture(() -> {});
+        for (HoldSource source : sources) {
+            all = all.thenCombine(source.beforeRemoval(partition, endOffset, cause), (first, second) -> () -> {
+                first.run();
+                second.run();
+            });
+        }
+        return all;
+    }
+
+    private CompletableFuture<List<Hold>> collect(
+            Partition partition, Deletion wanted, Function<HoldSource, CompletableFuture<List<Hold>>> ask) {
+        if (wanted.isEmpty() || sources.isEmpty()) return HoldSource.NOTHING_HELD;
+        List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
+        for (HoldSource source : sources) {
+            parts.add(CompletableFuture.completedFuture(source).thenCompose(ask).exceptionally(failure -> {
+                LOG.atDebug()
+                        .setCause(failure)
+                        .addKeyValue("partition", partition.id())
+                        .addKeyValue("holder", source.name())
+                        .log("holds are unknown; all records are kept until the next check");
+                return List.of(Hold.unknown(source.name()));
+            }));
+        }
+        return HoldSource.allOf(parts)
+                .thenApply(holds ->
+                        holds.stream().filter(hold -> hold.binds(wanted)).toList());
+    }
+
+    private long decide(Partition partition, Deletion wanted, List<Hold> holds) {
+        long nowMs = clock.retentionNowMs();
+        long firstOffset = holds.stream().mapToLong(Hold::fromOffset).min().orElseThrow();
+
+        var stall = new HoldReport.Stall(
+                firstOffset,
+                holds.stream()
+                        .filter(hold -> hold.fromOffset() == firstOffset || hold.kind() == HoldKind.UNKNOWN)
+                        .map(Hold::kind)
+                        .collect(Collectors.toSet()));
+        long sinceMs = report.stalledSinceMs(partition, wanted.deleter(), stall, nowMs);
+        Map<Hold, Long> seenMs = report.firstSeenMs(partition, wanted.deleter(), holds, nowMs);
+        List<Hold> bounded = holds.stream()
+                .map(hold -> hold.stalledSince(Math.max(sinceMs, seenMs.getOrDefault(hold, nowMs))))
+                .toList();
+        PartitionView view = partition.view();
+        LogStore.Usage usage = disk.get();
+        long weighedBytes = report.weighedBytes(partition, HeldBytes.local(view, firstOffset, wanted.endOffset()));
+        Pressure pressure = stall.kinds().contains(HoldKind.UNKNOWN) && nowMs - sinceMs < UNKNOWN_PATIENCE_MS
+                ? Pressure.NONE
+                : Pressure.of(usage.totalBytes(), usage.usableBytes(), weighedBytes);
+        Clearance clearance = HoldPolicy.decide(wanted, bounded, pressure, nowMs);
+        long sizeBytes = wanted.deleter() == Deleter.STORE_RETENTION
+                ? HeldBytes.remote(view, clearance.endOffset(), wanted.endOffset())
+                : HeldBytes.local(view, clearance.endOffset(), wanted.endOffset());
+        report.onDecided(
+                new HoldReport.Stop(partition, view.leaderEpoch(), wanted, clearance, sizeBytes, stall, sinceMs),
+                seenMs,
+                nowMs);
+        return clearance.endOffset();
+    }
+}

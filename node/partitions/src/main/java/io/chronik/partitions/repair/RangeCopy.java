@@ -1,0 +1,55 @@
+package io.chronik.partitions.repair;
+
+import io.chronik.log.batch.FetchedBatches;
+import io.chronik.log.checkpoint.LogStart;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
+
+/// A replica's response to a [RangeRequest].
+///
+///     start int64 | confirmedStart int64 | highWatermark int64 | intactOffset int64 | proofEpoch int32 |
+///     tiered int8 | batches
+///
+/// @param intactOffset the first offset, from the requested one on, that the replica may have; [#NOWHERE] if its
+///     log ends before
+/// @param proofEpoch -1 if it is not certain
+/// @param tiered whether the records below `start` may be in the object store
+record RangeCopy(
+        LogStart start, long highWatermark, long intactOffset, int proofEpoch, boolean tiered, ByteBuffer batches) {
+    static final long NOWHERE = Long.MAX_VALUE;
+
+    long startOffset() {
+        return start.offset();
+    }
+
+    void write(DataOutput out) throws IOException {
+        out.writeLong(start.offset());
+        out.writeLong(start.confirmedOffset());
+        out.writeLong(highWatermark);
+        out.writeLong(intactOffset);
+        out.writeInt(proofEpoch);
+        out.writeBoolean(tiered);
+        out.write(Utils.toArray(batches));
+    }
+
+    static RangeCopy read(ByteBuffer in) {
+        RangeCopy copy = new RangeCopy(
+                new LogStart(in.getLong(), in.getLong()),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.get() != 0,
+                in.slice());
+        Optional<String> problem = FetchedBatches.findProblem(copy.batches, 0, -1);
+        if (problem.isPresent()) throw Errors.CORRUPT_MESSAGE.exception(problem.get());
+        return copy;
+    }
+
+    RangeCopy committedTo(long offset) {
+        return new RangeCopy(start, Math.max(highWatermark, offset), intactOffset, proofEpoch, tiered, batches);
+    }
+}

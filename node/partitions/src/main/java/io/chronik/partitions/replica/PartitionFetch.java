@@ -1,0 +1,109 @@
+package io.chronik.partitions.replica;
+
+import io.chronik.log.checkpoint.LogStart;
+import io.chronik.replication.FollowerCheck;
+import io.chronik.replication.FollowerPosition;
+import io.chronik.replication.PartitionView;
+import java.util.Optional;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.jspecify.annotations.Nullable;
+
+/// One partition's fetch in a follower's session, on the leader. Compared by identity.
+final class PartitionFetch {
+    final WatchedPartition watched;
+    final FollowerPosition position;
+    private final int maxBytes;
+
+    /// The high watermark that the follower already knows.
+    private final long highWatermark;
+
+    /// The response if the partition has rejected the fetch. Set before the fetch is added to the session's inbox.
+    @Nullable
+    PartitionData rejection;
+
+    /// Whether the fetch is due, and waits in [ReadyFetches]. Owned by the session's lane.
+    boolean queued;
+
+    /// Whether [ColdFetches] has read its records from the disk.
+    volatile boolean loaded;
+
+    PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
+        this.watched = watched;
+        this.position = new FollowerPosition(
+                replica,
+                nodeEpoch,
+                requested.currentLeaderEpoch(),
+                requested.fetchOffset(),
+                requested.lastFetchedEpoch(),
+                requested.logStartOffset());
+        this.maxBytes = requested.partitionMaxBytes();
+        this.highWatermark = requested.highWatermark();
+    }
+
+    int maxBytes() {
+        return maxBytes;
+    }
+
+    /// False once the fetch has been completed or replaced. Any thread.
+    boolean isCurrent() {
+        return watched.current == this;
+    }
+
+    /// Whether the fetch should be completed now, because there are new records or the leadership has changed.
+    boolean isDue(PartitionView view) {
+        return !view.leading()
+                || view.leaderEpoch() != position.leaderEpoch()
+                || view.log().endOffset() > position.fetchOffset();
+    }
+
+    /// Whether there are records for the fetch, and reading them may have to wait for the disk.
+    boolean isCold(PartitionView view) {
+        long offset = position.fetchOffset();
+        return !loaded
+                && view.leading()
+                && view.log().endOffset() > offset
+                && !view.log().isInMemory(offset);
+    }
+
+    /// Whether the high watermark or the log start offset has advanced beyond what the follower knows.
+    boolean hasNews(PartitionView view) {
+        return view.highWatermark() > highWatermark || view.log().startOffset() > position.logStartOffset();
+    }
+
+    /// The response for a fetch that failed validation. Empty if records should be read from the log.
+    Optional<PartitionData> errorResponse(FollowerCheck check) {
+        return switch (check) {
+            case FollowerCheck.Serve _ -> Optional.empty();
+            case FollowerCheck.Diverged(var end, var view) ->
+                Optional.of(from(view)
+                        .setDivergingEpoch(
+                                new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
+            case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) ->
+                Optional.of(LogStartField.add(ProducerStateField.add(outOfRange(endOffset), producers), start));
+            case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
+        };
+    }
+
+    /// A response without records.
+    PartitionData from(PartitionView view) {
+        return LogStartField.add(new PartitionData(), view.localStart())
+                .setPartitionIndex(watched.key().partition())
+                .setHighWatermark(view.highWatermark())
+                .setLastStableOffset(view.lastStableOffset())
+                .setRecords(MemoryRecords.EMPTY);
+    }
+
+    /// Between nodes, the last stable offset of this error carries the leader's log end offset.
+    private PartitionData outOfRange(long endOffset) {
+        return failed(Errors.OFFSET_OUT_OF_RANGE).setLastStableOffset(endOffset);
+    }
+
+    PartitionData failed(Errors error) {
+        return FetchResponse.partitionResponse(watched.key().partition(), error).setRecords(MemoryRecords.EMPTY);
+    }
+}

@@ -1,9 +1,0 @@
-/// Repairs the damaged ranges of this node's replicas from other replicas and from the object store
-/// (`docs/design/log.md`).
-///
-/// Start at [Repairs], which runs a [RepairRound] for each damaged replica. [RangeSearch] looks for a copy of some
-/// offsets, [RangeHandler] is the other replica's side, and [Sameness] decides whether its batches may be used.
-@NullMarked
-package io.chronik.server.repair;
-
-import org.jspecify.annotations.NullMarked;

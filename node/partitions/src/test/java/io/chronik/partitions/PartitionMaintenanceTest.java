@@ -1,0 +1,104 @@
+package io.chronik.partitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.chronik.api.records.HoldSource;
+import io.chronik.log.TestSettings;
+import io.chronik.log.config.LogSettings;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Acks;
+import io.chronik.replication.AppendOutcome;
+import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PartitionMaintenanceTest {
+    private static final LogSettings COMPACT_AND_DELETE =
+            TestSettings.compacted(1_500).withRetention(LogSettings.defaults().retention());
+
+    @TempDir
+    Path dataDir;
+
+    private record DuringCompaction(Runnable action) implements HoldSource {
+        @Override
+        public String name() {
+            return "test";
+        }
+
+        @Override
+        public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+            return NOTHING_HELD;
+        }
+
+        @Override
+        public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+            action.run();
+            return HoldSource.super.beforeRemoval(partition, endOffset, cause);
+        }
+    }
+
+    @Test
+    void aRetentionCheckDuringACompactionRunsAfterIt() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
+            // Given
+            Partition partition = withExpiredRecords(node.registry);
+            PartitionMaintenance maintenance = node.registry.maintenance();
+            CompletableFuture<Long> startMeanwhile = new CompletableFuture<>();
+            node.registry.addHoldSource(new DuringCompaction(() -> {
+                maintenance.deleteOldSegments();
+                partition
+                        .lane()
+                        .execute(() -> startMeanwhile.complete(partition.view().startOffset()));
+            }));
+
+            // When
+            await().until(() -> {
+                maintenance.compact();
+                return startMeanwhile.isDone();
+            });
+
+            // Then
+            assertThat(startMeanwhile).isCompletedWithValue(0L);
+            await().until(() -> partition.view().startOffset() > 0);
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    private static Partition withExpiredRecords(PartitionRegistry registry) throws Exception {
+        Uuid topic = new Uuid(7, 7);
+        PartitionImage state = new PartitionImage(List.of(1), List.of(1), 1, 1, 1);
+        ClusterImage image =
+                ClusterImage.EMPTY.apply(new Command.CreateTopic("orders", topic, List.of(state), new TreeMap<>()));
+        registry.onImage(ImageDelta.whole(ClusterImage.EMPTY, image));
+        registry.settled().join();
+        Partition partition =
+                registry.find(new TopicIdPartition(topic, 0, "orders")).orElseThrow();
+        for (int i = 0; i < 10; i++) {
+            CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+            MemoryRecords batch =
+                    MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1_000, new byte[1], new byte[500]));
+            partition.lane().execute(() -> partition.append(batch, Acks.ALL, 10_000, outcome::complete));
+            assertThat(outcome.get(20, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Committed.class);
+        }
+        return partition;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.partitions.coordinator;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.partitions;
+
+import org.jspecify.annotations.NullMarked;

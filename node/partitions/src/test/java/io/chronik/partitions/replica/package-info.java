@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.partitions.replica;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.server.coordinator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.server.partitions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.server.replica;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.chronik.quorum.transport;
+
+import io.chronik.host.config.HostPort;
+import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.quorum.RaftSettings;
+import io.chronik.quorum.address.AddressBook;
+import io.chronik.quorum.address.NodeAddress;
+
+/// What the Raft host needs to reach other nodes: the transport, their addresses, and the clock for its timeouts.
+public record RaftPeers(RaftTransport transport, AddressBook addresses, LoadAwareClock clock) {
+    /// For a quorum of one.
+    public static RaftPeers none(int nodeId, RaftSettings settings) {
+        HostPort own = new HostPort(
+                settings.address().getHostString(), settings.address().getPort());
+        return new RaftPeers(
+                new NoPeers(settings.listener()),
+                AddressBook.unmoved(new NodeAddress(nodeId, own), () -> 0),
+                LoadAwareClock.realTime());
+    }
+}

@@ -1,8 +1,0 @@
-/// This node's membership in its cluster. [ClusterDiscovery] finds or bootstraps the cluster at the first start.
-/// [ControllerSession] then registers with the controller, sends heartbeats, and requests a controlled shutdown.
-///
-/// Start reading at [ControllerSession]. Relies on `server.peer` and `server.quorum`.
-@NullMarked
-package io.chronik.server.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// The checks that run before a node opens anything, the reason that it reports while it is not ready, and the
-/// binding of its client ports.
-///
-/// Start reading at [StartChecks][io.chronik.server.startup.StartChecks].
-@NullMarked
-package io.chronik.server.startup;
-
-import org.jspecify.annotations.NullMarked;
