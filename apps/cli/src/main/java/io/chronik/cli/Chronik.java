@@ -1,9 +1,9 @@
 package io.chronik.cli;
 
-import io.chronik.cli.client.CommandGroup;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Terminal;
-import io.chronik.cli.output.Version;
+import io.chronik.commands.client.CommandGroup;
+import io.chronik.commands.output.HelpOption;
+import io.chronik.commands.output.Terminal;
+import io.chronik.commands.output.Version;
 import java.io.PrintWriter;
 import java.text.DecimalFormatSymbols;
 import java.util.Arrays;

@@ -67,7 +67,7 @@ final class Commands {
         commands = addTask(tasks, "Other");
         commands.put("version", () -> new VersionCommand());
         commands.put("completion", () -> new io.chronik.cli.completion.CompletionCommand(Chronik::commandLine));
-        commands.put(HELP, () -> new io.chronik.cli.output.HelpCommand());
+        commands.put(HELP, () -> new io.chronik.commands.output.HelpCommand());
         return tasks;
     }
 

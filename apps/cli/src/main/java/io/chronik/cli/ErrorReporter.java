@@ -1,11 +1,11 @@
 package io.chronik.cli;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.DidYouMean;
-import io.chronik.cli.client.CommandGroup;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.TimeoutDiagnosis;
-import io.chronik.cli.output.OneLine;
+import io.chronik.commands.client.CommandGroup;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.TimeoutDiagnosis;
+import io.chronik.commands.output.OneLine;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.DidYouMean;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;

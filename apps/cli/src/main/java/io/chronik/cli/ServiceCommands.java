@@ -1,6 +1,6 @@
 package io.chronik.cli;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

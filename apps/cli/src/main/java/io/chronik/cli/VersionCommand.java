@@ -1,8 +1,8 @@
 package io.chronik.cli;
 
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Version;
+import io.chronik.commands.output.HelpOption;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;

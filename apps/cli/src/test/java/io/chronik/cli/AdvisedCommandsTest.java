@@ -2,7 +2,7 @@ package io.chronik.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.client.CommandGroup;
+import io.chronik.commands.client.CommandGroup;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

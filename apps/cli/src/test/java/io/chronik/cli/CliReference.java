@@ -1,7 +1,7 @@
 package io.chronik.cli;
 
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.output.Output;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

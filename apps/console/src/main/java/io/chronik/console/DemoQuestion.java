@@ -1,6 +1,6 @@
 package io.chronik.console;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.util.List;
 
 /// A question about the demo's topics, which `chronik demo` prints and the console offers.

@@ -1,6 +1,6 @@
 package io.chronik.queues;
 
-import static io.chronik.admin.AdminResults.await;
+import static io.chronik.protocol.AdminResults.await;
 import static io.chronik.queues.QueueCluster.ask;
 import static io.chronik.queues.QueueCluster.eventually;
 import static io.chronik.queues.ShareRequests.errorOf;
@@ -11,15 +11,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.deadletter.DeadLetter;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.redrive.RedriveRequest;
-import io.chronik.admin.trash.TrashClient;
-import io.chronik.admin.trash.TrashRequest;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.net.RawClient;
+import io.chronik.protocol.deadletter.DeadLetter;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.holds.HoldsRequest;
+import io.chronik.protocol.trash.TrashClient;
+import io.chronik.protocol.trash.TrashRequest;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.replication.Partition;

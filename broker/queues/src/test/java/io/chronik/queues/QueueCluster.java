@@ -2,9 +2,9 @@ package io.chronik.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.net.RawClient;
 import io.chronik.net.RecordedRequest;
+import io.chronik.protocol.AdminResults;
 import io.chronik.server.Node;
 import io.chronik.server.TestCluster;
 import java.io.IOException;

@@ -9,8 +9,8 @@ import static io.chronik.queues.ShareRequests.summary;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.net.RawClient;
+import io.chronik.protocol.AdminResults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.RawClient;
+import io.chronik.protocol.AdminResults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientInfo.ErrorCount;
 import io.chronik.admin.client.ClientInfo.PushedMetric;
@@ -12,8 +11,9 @@ import io.chronik.admin.client.ClientInfo.Role;
 import io.chronik.admin.client.ClientInfo.TopicUse;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.net.RawClient;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.server.Node;
 import io.chronik.server.TestCluster;
 import io.chronik.telemetry.payload.Otlp;

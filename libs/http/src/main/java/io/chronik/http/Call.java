@@ -2,10 +2,10 @@ package io.chronik.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import java.net.URLDecoder;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;

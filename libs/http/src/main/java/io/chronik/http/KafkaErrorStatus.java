@@ -1,8 +1,8 @@
 package io.chronik.http;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.HttpStatus;
 import io.chronik.http.protocol.HttpError;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.HttpStatus;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;

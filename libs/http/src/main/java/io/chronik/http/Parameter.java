@@ -1,7 +1,7 @@
 package io.chronik.http;
 
-import io.chronik.admin.JsonObject;
 import io.chronik.http.protocol.HttpError;
+import io.chronik.protocol.JsonObject;
 import java.util.List;
 import org.apache.kafka.common.utils.Utils;
 

@@ -1,6 +1,5 @@
 package io.chronik.http;
 
-import io.chronik.admin.Failure;
 import io.chronik.base.Lazy;
 import io.chronik.host.config.HttpConfig;
 import io.chronik.host.isolation.FeatureFailure;
@@ -15,6 +14,7 @@ import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Pause;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

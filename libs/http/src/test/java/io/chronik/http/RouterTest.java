@@ -7,11 +7,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
 import io.chronik.http.auth.AnonymousAccess;
 import io.chronik.http.auth.UserDirectory;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Failure;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;

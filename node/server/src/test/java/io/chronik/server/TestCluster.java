@@ -3,7 +3,6 @@ package io.chronik.server;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.base.Lazy;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -11,6 +10,7 @@ import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.RequestHandler;
 import io.chronik.net.TestPorts;
+import io.chronik.protocol.AdminResults;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.chronik.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.search.message.SearchRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -120,7 +120,7 @@ class SearchNodeTest {
                 data.add(Map.of("index", data.size(), "embedding", vector));
             }
             exchange.sendResponseHeaders(200, 0);
-            io.chronik.admin.Json.send(Map.of("data", data), exchange.getResponseBody());
+            io.chronik.protocol.Json.send(Map.of("data", data), exchange.getResponseBody());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.sql;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.api.records.HoldSource;
@@ -9,6 +8,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;

@@ -1,7 +1,7 @@
 package io.chronik.cli.backup;
 
-import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.restore.ReportCommand;
+import io.chronik.commands.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik backup`.

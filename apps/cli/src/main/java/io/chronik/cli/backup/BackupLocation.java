@@ -1,12 +1,12 @@
 package io.chronik.cli.backup;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.config.loader.NodeConfigLoader;
 import io.chronik.host.config.loader.StartFlags;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.protocol.Failure;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.chronik.cli.backup;
 
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectedCommand;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.BackupViews;
 import io.chronik.tiers.store.NodeStores;

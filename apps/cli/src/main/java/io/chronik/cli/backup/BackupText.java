@@ -1,11 +1,11 @@
 package io.chronik.cli.backup;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
+import io.chronik.protocol.balancing.ByteSize;
 import io.chronik.tiers.backup.verify.Verification;
 import java.io.PrintWriter;
 import java.time.Duration;

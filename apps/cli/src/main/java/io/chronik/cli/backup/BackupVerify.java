@@ -1,7 +1,7 @@
 package io.chronik.cli.backup;
 
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Output;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.verify.BackupVerifier;

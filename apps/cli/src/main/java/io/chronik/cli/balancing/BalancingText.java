@@ -1,10 +1,10 @@
 package io.chronik.cli.balancing;
 
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.balancing.MovesPlan;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.balancing.ByteSize;
+import io.chronik.protocol.balancing.MovesPlan;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.chronik.cli.balancing;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.client.WaitOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.client.WaitOptions;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,13 +1,13 @@
 package io.chronik.cli.balancing;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.balancing.BalancingResponse;
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.cluster.BrokerSettings;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.balancing.BalancingResponse;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.balancing.MovesPlan;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

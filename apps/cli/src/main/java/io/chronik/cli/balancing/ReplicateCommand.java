@@ -1,14 +1,14 @@
 package io.chronik.cli.balancing;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.balancing.MovesPlan;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

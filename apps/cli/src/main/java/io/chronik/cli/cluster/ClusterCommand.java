@@ -2,8 +2,8 @@ package io.chronik.cli.cluster;
 
 import io.chronik.cli.balancing.RebalanceCommand;
 import io.chronik.cli.balancing.ReplicateCommand;
-import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.upgrade.UpgradeCommand;
+import io.chronik.commands.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik cluster`.

@@ -6,7 +6,7 @@ import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.admin.cluster.UpgradeProgress;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,7 +1,7 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.TlsProbe;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.TlsProbe;
 import io.chronik.metadata.security.SecurityMode;
 import java.io.IOException;
 import java.util.HashMap;

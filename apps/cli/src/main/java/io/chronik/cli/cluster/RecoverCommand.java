@@ -1,13 +1,13 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Confirmation;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Terminal;
 import io.chronik.groups.coordinator.StoredOffsets;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.protocol.Failure;
 import io.chronik.queues.state.StoredShareStates;
 import io.chronik.registry.state.StoredSchemaIds;
 import io.chronik.server.recovery.ClusterRecovery;

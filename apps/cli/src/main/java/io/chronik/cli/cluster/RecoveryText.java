@@ -1,7 +1,7 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Table;
 import io.chronik.server.recovery.RecoveryReport;
 import io.chronik.server.recovery.RecoveryReport.PartitionReport;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.chronik.cli.completion;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package io.chronik.cli.completion;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientQuery;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSummary;
 import io.chronik.admin.schema.RegistryClient;
-import io.chronik.admin.trash.TrashClient;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.chronik.cli.dev;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Table;
 import io.chronik.host.config.validation.DataDirectoryValidator;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.chronik.cli.dev;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.host.text.TextFile;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

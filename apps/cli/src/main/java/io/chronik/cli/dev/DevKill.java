@@ -1,6 +1,6 @@
 package io.chronik.cli.dev;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

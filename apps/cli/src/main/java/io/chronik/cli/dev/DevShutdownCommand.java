@@ -1,10 +1,10 @@
 package io.chronik.cli.dev;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.chronik.cli.dev;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

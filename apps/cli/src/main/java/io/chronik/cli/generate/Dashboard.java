@@ -1,6 +1,6 @@
 package io.chronik.cli.generate;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

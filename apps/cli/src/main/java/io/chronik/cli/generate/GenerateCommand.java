@@ -3,10 +3,10 @@ package io.chronik.cli.generate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Json;
-import io.chronik.cli.client.CommandGroup;
-import io.chronik.cli.output.HelpOption;
+import io.chronik.commands.client.CommandGroup;
+import io.chronik.commands.output.HelpOption;
 import io.chronik.host.config.HostPort;
+import io.chronik.protocol.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

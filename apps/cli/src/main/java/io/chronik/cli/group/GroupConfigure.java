@@ -1,11 +1,11 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.NotFound;
 import io.chronik.admin.group.GroupConfig;
 import io.chronik.admin.group.GroupTypes;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.ItemResults;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.NotFound;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

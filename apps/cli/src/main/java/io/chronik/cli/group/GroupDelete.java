@@ -1,11 +1,11 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NotFound;
 import io.chronik.admin.group.GroupDescriptions;
 import io.chronik.admin.group.GroupTypes;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NotFound;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,19 +1,19 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.NotFound;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.group.GroupDescriptions;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.GroupTypes;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.NotFound;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.StartPoint;
 import io.chronik.admin.group.GroupTypes;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
 import io.chronik.admin.share.ShareOffsetReset;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.StartPoint;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.GroupType;

@@ -1,12 +1,12 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.GroupTypes;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

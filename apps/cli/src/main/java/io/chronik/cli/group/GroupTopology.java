@@ -1,8 +1,8 @@
 package io.chronik.cli.group;
 
 import io.chronik.admin.group.TopologyGraph;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Table;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,11 +1,11 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.ShareGroupDetails;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

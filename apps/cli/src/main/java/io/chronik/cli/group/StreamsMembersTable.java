@@ -1,7 +1,7 @@
 package io.chronik.cli.group;
 
 import io.chronik.admin.group.StreamsMember;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

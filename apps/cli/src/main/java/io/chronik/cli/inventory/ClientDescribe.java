@@ -1,14 +1,14 @@
 package io.chronik.cli.inventory;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientInfo.Reported;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.chronik.cli.inventory;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.client.ClientInfo.Latency;
+import io.chronik.protocol.DurationText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
-import io.chronik.cli.client.ConnectedCommand;
+import io.chronik.commands.client.ConnectedCommand;
 
 /// The base class of the `link` commands. It opens and closes the client.
 abstract class LinkClientCommand extends ConnectedCommand {

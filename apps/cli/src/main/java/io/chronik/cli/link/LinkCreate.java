@@ -6,7 +6,7 @@ import io.chronik.admin.link.LinkPlan;
 import io.chronik.admin.link.LinkSpec;
 import io.chronik.admin.link.SourceProperties;
 import io.chronik.admin.link.Synced;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

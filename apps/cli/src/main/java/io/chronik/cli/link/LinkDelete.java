@@ -1,7 +1,7 @@
 package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

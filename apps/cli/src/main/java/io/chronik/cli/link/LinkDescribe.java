@@ -2,8 +2,8 @@ package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkStatus;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

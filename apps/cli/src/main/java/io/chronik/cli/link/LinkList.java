@@ -2,7 +2,7 @@ package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSummary;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
 

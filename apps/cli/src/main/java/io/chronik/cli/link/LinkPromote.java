@@ -2,7 +2,7 @@ package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.Promotion;
-import io.chronik.cli.client.Converters;
+import io.chronik.commands.client.Converters;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;

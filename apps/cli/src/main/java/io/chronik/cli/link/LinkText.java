@@ -1,11 +1,11 @@
 package io.chronik.cli.link;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.link.LinkState;
 import io.chronik.admin.link.LinkSummary;
 import io.chronik.admin.link.ThrottleText;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.OneLine;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.OneLine;
+import io.chronik.protocol.DurationText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,5 @@
 package io.chronik.cli.link;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkStatus;
 import io.chronik.admin.link.TopicPatterns;
@@ -12,11 +9,14 @@ import io.chronik.admin.link.verify.LinkVerifier;
 import io.chronik.admin.link.verify.RelayedReader;
 import io.chronik.admin.link.verify.SourceRead;
 import io.chronik.admin.link.verify.Verification;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.Table;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.link.MirrorRules;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;

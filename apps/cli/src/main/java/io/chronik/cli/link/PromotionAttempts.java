@@ -1,7 +1,7 @@
 package io.chronik.cli.link;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.Promotion;
+import io.chronik.protocol.Failure;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package io.chronik.cli.link;
 
 import io.chronik.admin.link.Promotion;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

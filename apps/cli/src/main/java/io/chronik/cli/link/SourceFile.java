@@ -1,9 +1,9 @@
 package io.chronik.cli.link;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.ClientProperties;
+import io.chronik.commands.client.ClientProperties;
 import io.chronik.links.source.InvalidSourceConfig;
 import io.chronik.links.source.SourceConfig;
+import io.chronik.protocol.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

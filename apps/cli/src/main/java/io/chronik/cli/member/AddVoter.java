@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
 import io.chronik.host.config.HostPort;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;

@@ -5,7 +5,7 @@ import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;

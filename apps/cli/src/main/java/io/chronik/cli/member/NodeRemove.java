@@ -1,13 +1,13 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.MinIsr;
 import io.chronik.admin.cluster.MovePlan;
 import io.chronik.admin.cluster.NodeDrainer;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.WaitOptions;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.WaitOptions;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

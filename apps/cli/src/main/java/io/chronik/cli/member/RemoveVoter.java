@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.output.Output;
+import io.chronik.commands.output.Output;
 
 /// The result of `add-voter` and `remove-voter`: the node's new role in the metadata quorum.
 record VoterChange(int node, String quorum) {

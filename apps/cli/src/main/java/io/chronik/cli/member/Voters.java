@@ -1,9 +1,9 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.NodeDrainer;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.chronik.cli.metadata;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.cli.client.BaseCommand;
 import io.chronik.cli.segment.SegmentFileScanner;
+import io.chronik.commands.client.BaseCommand;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.MalformedCommand;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;

@@ -1,10 +1,8 @@
 package io.chronik.cli.node;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.api.client.Impersonation;
-import io.chronik.cli.output.Version;
 import io.chronik.cli.seed.Demo;
+import io.chronik.commands.output.Version;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
@@ -13,6 +11,8 @@ import io.chronik.host.lane.Interruptible;
 import io.chronik.host.startup.StartFailure;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import io.chronik.server.Node;
 import io.chronik.server.feature.ServingContext;
 import java.io.PrintWriter;

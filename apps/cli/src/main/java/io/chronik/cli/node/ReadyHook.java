@@ -1,6 +1,6 @@
 package io.chronik.cli.node;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.util.Map;
 

@@ -1,9 +1,8 @@
 package io.chronik.cli.node;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.restore.RestorePreview;
 import io.chronik.cli.seed.Seed;
+import io.chronik.commands.output.HelpOption;
 import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -12,6 +11,7 @@ import io.chronik.host.logging.JavaLogging;
 import io.chronik.host.logging.LogFormat;
 import io.chronik.host.logging.Logging;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.protocol.Failure;
 import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
 import java.io.PrintWriter;

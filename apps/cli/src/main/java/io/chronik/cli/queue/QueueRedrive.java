@@ -1,15 +1,15 @@
 package io.chronik.cli.queue;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveClients;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.admin.redrive.RedriveRequest;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Fields;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Fields;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Offsets;
-import io.chronik.admin.StartPoint;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.Filter;
@@ -10,11 +7,14 @@ import io.chronik.admin.record.FilterHint;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Terminal;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Offsets;
+import io.chronik.protocol.StartPoint;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.StopSignal;
+import io.chronik.commands.client.StopSignal;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.chronik.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.DurationText;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.protocol.DurationText;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.cli.schema.VersionConverter;
+import io.chronik.protocol.Failure;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

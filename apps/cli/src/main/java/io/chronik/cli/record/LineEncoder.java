@@ -2,8 +2,8 @@ package io.chronik.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RecordEncoder;
+import io.chronik.protocol.Failure;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Optional;

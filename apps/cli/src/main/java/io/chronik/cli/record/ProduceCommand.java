@@ -2,13 +2,13 @@ package io.chronik.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.load.InputFile;
 import io.chronik.admin.load.RecordSource;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.Terminal;
 import io.chronik.host.text.TextFile;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.TimeoutDiagnosis;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.TimeoutDiagnosis;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -1,7 +1,7 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.Json;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Json;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;

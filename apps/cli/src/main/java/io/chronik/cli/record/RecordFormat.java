@@ -2,7 +2,7 @@ package io.chronik.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

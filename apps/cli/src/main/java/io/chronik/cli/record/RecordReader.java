@@ -1,8 +1,8 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.load.FileSignature;
 import io.chronik.host.text.TextInput;
+import io.chronik.protocol.Failure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

@@ -1,17 +1,17 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.Offsets;
-import io.chronik.admin.StartPoint;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.group.GroupConfig;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroups;
 import io.chronik.admin.share.ShareOffsets;
-import io.chronik.cli.client.StopSignal;
+import io.chronik.commands.client.StopSignal;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.Offsets;
+import io.chronik.protocol.StartPoint;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

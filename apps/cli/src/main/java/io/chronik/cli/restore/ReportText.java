@@ -1,9 +1,9 @@
 package io.chronik.cli.restore;
 
 import io.chronik.admin.restore.RestoreReport;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

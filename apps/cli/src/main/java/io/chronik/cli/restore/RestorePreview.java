@@ -1,9 +1,9 @@
 package io.chronik.cli.restore;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreMeter;
+import io.chronik.protocol.Failure;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.node.NodeTiers;
 import io.chronik.tiers.restore.RestoreReports;

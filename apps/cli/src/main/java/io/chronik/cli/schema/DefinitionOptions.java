@@ -1,12 +1,12 @@
 package io.chronik.cli.schema;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.Subjects;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaType;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.chronik.cli.schema;
 
-import io.chronik.admin.DidYouMean;
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
-import io.chronik.cli.client.ConnectedCommand;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.protocol.DidYouMean;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.chronik.cli.schema;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.CompatibilityResult;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.SchemaDefinition;
-import io.chronik.cli.output.OneLine;
+import io.chronik.commands.output.OneLine;
+import io.chronik.protocol.Failure;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

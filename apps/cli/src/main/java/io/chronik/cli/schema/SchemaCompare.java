@@ -1,11 +1,11 @@
 package io.chronik.cli.schema;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaDiff;
 import io.chronik.admin.schema.SchemaVersion;
-import io.chronik.cli.output.OneLine;
+import io.chronik.commands.output.OneLine;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaReference;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.RegistryClient;
-import io.chronik.cli.output.Fields;
+import io.chronik.commands.output.Fields;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.RegistryClient;
-import io.chronik.cli.output.Confirmation;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Terminal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

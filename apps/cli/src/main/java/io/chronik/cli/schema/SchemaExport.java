@@ -1,9 +1,9 @@
 package io.chronik.cli.schema;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.migration.ExportFile;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.chronik.cli.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.host.text.TextFile;
 import io.chronik.host.text.TextInput;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaType;
 import java.io.IOException;

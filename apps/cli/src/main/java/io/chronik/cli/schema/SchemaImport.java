@@ -2,7 +2,6 @@ package io.chronik.cli.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.migration.ExportFile;
@@ -12,6 +11,7 @@ import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.host.text.TextFile;
 import io.chronik.host.text.TextInput;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaVersion;
-import io.chronik.cli.client.NamePattern;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.NamePattern;
+import io.chronik.commands.output.Table;
 import io.chronik.schemas.SchemaType;
 import java.util.Comparator;
 import java.util.List;

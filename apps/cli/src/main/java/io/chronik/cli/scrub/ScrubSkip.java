@@ -1,12 +1,12 @@
 package io.chronik.cli.scrub;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Confirmation;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.chronik.cli.scrub;
 
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,12 +1,12 @@
 package io.chronik.cli.scrub;
 
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.balancing.ByteSize;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
 import java.io.PrintWriter;
 import java.time.Instant;
 import org.apache.kafka.clients.admin.Admin;

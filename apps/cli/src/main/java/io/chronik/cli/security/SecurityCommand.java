@@ -1,6 +1,5 @@
 package io.chronik.cli.security;
 
-import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.security.acl.AclCommand;
 import io.chronik.cli.security.acl.CanCommand;
 import io.chronik.cli.security.check.CheckCommand;
@@ -9,6 +8,7 @@ import io.chronik.cli.security.tls.FinishCommand;
 import io.chronik.cli.security.tls.InitCommand;
 import io.chronik.cli.security.tls.RenewCommand;
 import io.chronik.cli.security.user.UserCommand;
+import io.chronik.commands.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik security`.

@@ -1,9 +1,9 @@
 package io.chronik.cli.seed;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.chronik.cli.seed;
 
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
 import io.chronik.console.DemoQuestion;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.chronik.cli.seed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Json;
 import io.chronik.admin.group.GroupConfig;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Json;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +59,7 @@ final class DemoQueue implements AutoCloseable {
     /// settings; that is checked first, so that nothing is left behind there.
     ///
     /// @return whether the topic of the emails is new
-    /// @throws io.chronik.admin.Failure if the cluster cannot run the queue
+    /// @throws io.chronik.protocol.Failure if the cluster cannot run the queue
     static boolean prepare(Admin admin, Map<String, String> retention) {
         GroupConfig config = new GroupConfig(admin, GROUP);
         AdminResults.await(config.alter(Map.of("chronik.share.delay.enable", Optional.of("true")), true));

@@ -1,11 +1,11 @@
 package io.chronik.cli.seed;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.SchemaType;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.chronik.cli.seed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,6 @@ package io.chronik.cli.seed;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.Topics;
@@ -13,6 +9,10 @@ import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.schema.RecordEncoders;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.host.text.TextFile;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

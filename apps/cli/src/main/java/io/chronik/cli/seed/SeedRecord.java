@@ -1,9 +1,9 @@
 package io.chronik.cli.seed;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.schema.RecordEncoders;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.chronik.cli.seed;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.cli.schema.SchemaFile;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.SchemaSource;
 import java.nio.file.Path;
 import java.util.HashMap;

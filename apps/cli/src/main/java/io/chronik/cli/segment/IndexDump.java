@@ -1,7 +1,7 @@
 package io.chronik.cli.segment;
 
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Output;
+import io.chronik.commands.output.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

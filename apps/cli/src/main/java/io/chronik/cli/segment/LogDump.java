@@ -1,8 +1,8 @@
 package io.chronik.cli.segment;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -2,7 +2,7 @@ package io.chronik.cli.segment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.queues.state.DecodedStateRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

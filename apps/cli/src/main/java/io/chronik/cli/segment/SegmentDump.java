@@ -1,7 +1,7 @@
 package io.chronik.cli.segment;
 
-import io.chronik.admin.Json;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Json;
 import io.chronik.queues.state.DecodedStateRecord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

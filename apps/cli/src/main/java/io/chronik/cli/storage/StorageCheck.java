@@ -1,9 +1,8 @@
 package io.chronik.cli.storage;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Output;
 import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -12,6 +11,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.check.StoreCheck;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.protocol.Failure;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.owner.OwnerMarker;
 import io.chronik.tiers.store.StoreSettings;

@@ -1,11 +1,11 @@
 package io.chronik.cli.storage;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.admin.storage.StoreOwner;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package io.chronik.cli.storage;
 
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.admin.storage.StoreOwner;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.chronik.cli.storage;
 
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatusRequest;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Fields;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Fields;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

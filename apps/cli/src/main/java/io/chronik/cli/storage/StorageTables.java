@@ -1,11 +1,11 @@
 package io.chronik.cli.storage;
 
-import io.chronik.admin.DurationText;
-import io.chronik.admin.balancing.ByteSize;
 import io.chronik.admin.storage.StorageStatus.LocalLog;
 import io.chronik.admin.storage.StorageStatus.PartitionStorage;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
+import io.chronik.protocol.balancing.ByteSize;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

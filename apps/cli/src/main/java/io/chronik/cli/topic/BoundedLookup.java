@@ -1,8 +1,8 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.AdminResults;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;

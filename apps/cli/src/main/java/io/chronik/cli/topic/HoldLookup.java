@@ -1,11 +1,11 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.TopicDetails;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.holds.HoldsRequest;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.holds.HoldsRequest;
 import java.util.List;
 
 /// Adds to topics what holds their records.

@@ -2,8 +2,8 @@ package io.chronik.cli.topic;
 
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.MirrorOf;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.output.Output;
 import java.util.Map;
 import java.util.concurrent.Callable;
 

@@ -1,12 +1,12 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.TopicDetails;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
 import io.chronik.admin.storage.StorageStatusRequest;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 

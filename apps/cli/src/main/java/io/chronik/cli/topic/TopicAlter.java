@@ -1,13 +1,13 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NotFound;
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.cli.balancing.MoveOptions;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NotFound;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NotFound;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NotFound;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

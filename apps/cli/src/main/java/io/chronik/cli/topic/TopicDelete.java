@@ -1,14 +1,14 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.DurationText;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NotFound;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.trash.TrashClient;
-import io.chronik.admin.trash.TrashResponse.TrashStatus;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.DurationText;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NotFound;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
+import io.chronik.protocol.trash.TrashResponse.TrashStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

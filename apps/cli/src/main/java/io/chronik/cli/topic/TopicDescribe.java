@@ -1,12 +1,12 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.NotFound;
 import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.admin.link.MirrorOf;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.NotFound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

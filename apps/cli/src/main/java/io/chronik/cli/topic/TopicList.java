@@ -1,9 +1,9 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.link.MirrorOf;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.AdminResults;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

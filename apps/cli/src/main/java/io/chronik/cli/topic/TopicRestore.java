@@ -1,16 +1,16 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
-import io.chronik.admin.trash.TrashClient;
-import io.chronik.admin.trash.TrashRequest.RestoreFromTrash;
-import io.chronik.admin.trash.TrashResponse.RestoredTopic;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Table;
 import io.chronik.cli.restore.ReportText;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
+import io.chronik.protocol.trash.TrashRequest.RestoreFromTrash;
+import io.chronik.protocol.trash.TrashResponse.RestoredTopic;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

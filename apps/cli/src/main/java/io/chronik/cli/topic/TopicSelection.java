@@ -1,8 +1,8 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.NamePattern;
+import io.chronik.commands.client.NamePattern;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;

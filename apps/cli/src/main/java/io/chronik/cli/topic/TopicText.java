@@ -1,10 +1,10 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.balancing.ByteSize;
 import io.chronik.admin.cluster.TopicDetails;
-import io.chronik.admin.holds.TopicHolds;
-import io.chronik.cli.output.Table;
 import io.chronik.cli.storage.StorageTables;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.balancing.ByteSize;
+import io.chronik.protocol.holds.TopicHolds;
 import java.io.PrintWriter;
 import java.time.Instant;
 

@@ -1,12 +1,12 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.DurationText;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.trash.TrashClient;
-import io.chronik.admin.trash.TrashResponse.TrashContents;
-import io.chronik.admin.trash.TrashResponse.TrashEntry;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
+import io.chronik.protocol.trash.TrashResponse.TrashContents;
+import io.chronik.protocol.trash.TrashResponse.TrashEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,13 +1,13 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NotFound;
 import io.chronik.admin.transaction.TransactionAborter;
 import io.chronik.admin.transaction.TransactionStart;
 import io.chronik.admin.transaction.TransactionStatus;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NotFound;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;

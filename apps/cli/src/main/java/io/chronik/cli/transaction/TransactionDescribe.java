@@ -1,10 +1,10 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NotFound;
 import io.chronik.admin.transaction.PartitionTransactions;
-import io.chronik.cli.client.ClientCommand;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NotFound;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

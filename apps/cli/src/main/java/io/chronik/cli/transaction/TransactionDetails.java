@@ -1,12 +1,12 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.transaction.BlockedPartition;
 import io.chronik.admin.transaction.ListedTransaction;
 import io.chronik.admin.transaction.PartitionTransactions;
 import io.chronik.admin.transaction.TransactionStatus;
-import io.chronik.cli.output.Fields;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Fields;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.DurationText;
 import io.chronik.admin.transaction.BlockedPartition;
 import io.chronik.admin.transaction.ListedTransaction;
 import io.chronik.admin.transaction.TransactionStatus;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.client.NamePattern;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.client.NamePattern;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

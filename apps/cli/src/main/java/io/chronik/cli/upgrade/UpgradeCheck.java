@@ -1,12 +1,12 @@
 package io.chronik.cli.upgrade;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.Fields;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.Fields;
+import io.chronik.protocol.Failure;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -1,10 +1,10 @@
 package io.chronik.cli.upgrade;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.UpgradeProgress;
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Confirmation;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.chronik.cli.upgrade;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
-import io.chronik.cli.output.Version;
+import io.chronik.commands.output.Version;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.chronik.cli.upgrade;
 
-import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Fields;
+import io.chronik.commands.client.ClientCommand;
+import io.chronik.commands.output.Fields;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 

@@ -2,9 +2,9 @@ package io.chronik.cli.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.balancing.BalancingResponse;
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.balancing.MovesPlan;
+import io.chronik.protocol.balancing.BalancingResponse;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.balancing.MovesPlan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

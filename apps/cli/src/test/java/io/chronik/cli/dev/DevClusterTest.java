@@ -3,7 +3,7 @@ package io.chronik.cli.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,8 +3,8 @@ package io.chronik.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.Promotion;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

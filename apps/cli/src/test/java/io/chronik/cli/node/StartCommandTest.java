@@ -3,9 +3,9 @@ package io.chronik.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Derives JSON Schemas from parameters, and from records in the way that `io.chronik.admin.Json` writes them.
+/// Derives JSON Schemas from parameters, and from records in the way that `io.chronik.protocol.Json` writes them.
 final class JsonSchemas {
     private final Map<String, Object> components = new TreeMap<>();
     private final Map<String, Class<?>> recordsByName = new HashMap<>();

@@ -3,10 +3,10 @@ package io.chronik.cli.reference;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.api.metrics.MetricFamilies.Definition;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.AdminResults;
 import io.chronik.registry.api.Routes;
 import io.chronik.server.Node;
 import io.chronik.server.TestCluster;

@@ -4,7 +4,6 @@ import static io.chronik.server.TestCluster.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.cli.Chronik;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -14,6 +13,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
+import io.chronik.protocol.AdminResults;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.Node;

@@ -1,6 +1,6 @@
 package io.chronik.cli.restore;
 
-import static io.chronik.admin.AdminResults.await;
+import static io.chronik.protocol.AdminResults.await;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 

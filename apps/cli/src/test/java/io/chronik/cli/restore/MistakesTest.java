@@ -1,7 +1,7 @@
 package io.chronik.cli.restore;
 
-import static io.chronik.admin.AdminResults.await;
 import static io.chronik.cli.restore.LocalNode.between;
+import static io.chronik.protocol.AdminResults.await;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,8 +3,6 @@ package io.chronik.cli.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaVersion;
@@ -13,6 +11,8 @@ import io.chronik.admin.schema.migration.ExportFile;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryRequest;

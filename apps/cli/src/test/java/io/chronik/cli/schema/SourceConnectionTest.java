@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.migration.HttpTransport;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.protocol.RegistryRequest;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,15 +3,15 @@ package io.chronik.console.api;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.balancing.BalancingResponse;
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Route;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.balancing.BalancingResponse;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.balancing.MovesPlan;
 import java.util.List;
 import java.util.Optional;
 

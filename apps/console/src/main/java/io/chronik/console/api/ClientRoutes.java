@@ -2,7 +2,6 @@ package io.chronik.console.api;
 
 import static io.chronik.http.AccessLevel.READ;
 
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientListing;
 import io.chronik.admin.client.ClientQuery;
@@ -10,6 +9,7 @@ import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

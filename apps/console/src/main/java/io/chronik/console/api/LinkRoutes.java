@@ -3,7 +3,6 @@ package io.chronik.console.api;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkPlan;
@@ -19,6 +18,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashMap;

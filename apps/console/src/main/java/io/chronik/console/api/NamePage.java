@@ -1,7 +1,7 @@
 package io.chronik.console.api;
 
-import io.chronik.admin.JsonObject;
 import io.chronik.http.Parameter;
+import io.chronik.protocol.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

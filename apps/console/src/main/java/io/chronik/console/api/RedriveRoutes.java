@@ -2,8 +2,6 @@ package io.chronik.console.api;
 
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveClients;
 import io.chronik.admin.redrive.RedriveCounts;
@@ -13,6 +11,8 @@ import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package io.chronik.console.api;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Route;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
 import java.util.List;
 
 /// Scrubs, and the damage that is being repaired.

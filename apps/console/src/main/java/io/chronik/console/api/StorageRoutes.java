@@ -2,11 +2,8 @@ package io.chronik.console.api;
 
 import static io.chronik.http.AccessLevel.READ;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.holds.HoldsRequest;
-import io.chronik.admin.holds.TopicHolds;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.storage.StorageStatus;
@@ -14,6 +11,9 @@ import io.chronik.admin.storage.StorageStatusRequest;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Route;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.holds.HoldsRequest;
+import io.chronik.protocol.holds.TopicHolds;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;

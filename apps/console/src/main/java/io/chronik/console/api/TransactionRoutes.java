@@ -3,7 +3,6 @@ package io.chronik.console.api;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.transaction.ListedTransaction;
 import io.chronik.admin.transaction.TransactionAborter;
 import io.chronik.admin.transaction.TransactionStart;
@@ -12,6 +11,7 @@ import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.AdminResults;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 

@@ -2,14 +2,14 @@ package io.chronik.console.client;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.api.client.Impersonation;
 import io.chronik.http.Call;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.extension.Extension;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.chronik.console.records;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.FoundRecord;
 import io.chronik.http.ResponseBuffers;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

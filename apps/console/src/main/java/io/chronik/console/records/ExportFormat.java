@@ -2,10 +2,10 @@ package io.chronik.console.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.csv.CsvCells;
 import io.chronik.admin.record.FoundRecord;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;

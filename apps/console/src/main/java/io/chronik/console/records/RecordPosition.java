@@ -1,6 +1,6 @@
 package io.chronik.console.records;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -1,7 +1,5 @@
 package io.chronik.console.records;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.Decoding;
 import io.chronik.admin.record.FoundRecord;
@@ -12,6 +10,8 @@ import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.protocol.HttpError;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NodeClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

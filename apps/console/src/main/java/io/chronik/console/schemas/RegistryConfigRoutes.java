@@ -4,14 +4,14 @@ import static io.chronik.console.schemas.SubjectRoutes.SUBJECT;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.chronik.console.schemas;
 
 import static io.chronik.http.AccessLevel.READ;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.RegistryQueries;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.Comparator;
 import java.util.List;

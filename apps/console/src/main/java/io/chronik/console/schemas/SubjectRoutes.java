@@ -4,7 +4,6 @@ import static io.chronik.admin.schema.RegistryClient.LATEST;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
@@ -15,6 +14,7 @@ import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
+import io.chronik.protocol.Failure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -11,6 +10,7 @@ import io.chronik.junit.bridge.Hosted;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.transport.ReservedPort;
+import io.chronik.protocol.Failure;
 import io.chronik.server.Node;
 import io.chronik.server.feature.Features;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.group.TopicGroups;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,12 +2,12 @@ package io.chronik.groups.monitoring;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.ResetMark;
 import io.chronik.groups.monitoring.GroupTimeline.Member;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.DelegatingRequest;
+import io.chronik.protocol.ChronikTaggedField;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.chronik.groups.monitoring;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupHistory.Event;
 import io.chronik.admin.group.GroupHistory.Lag;
-import io.chronik.admin.stats.StatsSample;
+import io.chronik.protocol.stats.StatsSample;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.chronik.groups.monitoring;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.NextRecord;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.api.client.Impersonation;
@@ -9,6 +7,8 @@ import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
 import java.util.ArrayList;

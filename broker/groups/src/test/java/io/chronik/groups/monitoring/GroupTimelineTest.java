@@ -2,7 +2,7 @@ package io.chronik.groups.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.stats.StatsSample;
+import io.chronik.protocol.stats.StatsSample;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.chronik.links.control;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.TopicPatterns;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
@@ -12,6 +11,7 @@ import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.ArrayList;

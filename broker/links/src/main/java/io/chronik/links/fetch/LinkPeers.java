@@ -1,11 +1,11 @@
 package io.chronik.links.fetch;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;

@@ -1,6 +1,5 @@
 package io.chronik.links.secret;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.links.source.InvalidSourceConfig;
@@ -10,6 +9,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.security.SecureRandom;
 import java.util.Base64;

@@ -2,10 +2,10 @@ package io.chronik.links.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.extension.RecordCodec;
 import io.chronik.admin.link.SourceProperties;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.metadata.link.Link;
+import io.chronik.protocol.extension.RecordCodec;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Map;

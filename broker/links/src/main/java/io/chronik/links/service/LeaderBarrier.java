@@ -1,6 +1,5 @@
 package io.chronik.links.service;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.links.control.LinkChange;
@@ -10,6 +9,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

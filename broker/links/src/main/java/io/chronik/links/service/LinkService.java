@@ -1,6 +1,5 @@
 package io.chronik.links.service;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkRequest;
@@ -34,6 +33,7 @@ import io.chronik.metadata.controller.links.LinkDefinitions;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;

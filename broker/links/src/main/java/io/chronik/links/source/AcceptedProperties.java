@@ -1,6 +1,6 @@
 package io.chronik.links.source;
 
-import io.chronik.admin.DidYouMean;
+import io.chronik.protocol.DidYouMean;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

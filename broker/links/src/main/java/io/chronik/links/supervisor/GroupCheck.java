@@ -1,12 +1,12 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.admin.Failure;
 import io.chronik.links.supervisor.GroupOffsetSync.End;
 import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.metadata.controller.links.Names;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -36,7 +36,7 @@ final class GroupOffsetSync {
     /// Blocks, and returns the problems of single groups.
     ///
     /// @throws io.chronik.links.survey.SourceProblem if the source's offsets cannot be read
-    /// @throws io.chronik.admin.Failure if those of this cluster cannot be read or written
+    /// @throws io.chronik.protocol.Failure if those of this cluster cannot be read or written
     List<Problem> copy(SourceConnection source, LinkDecisions decisions, Map<TopicPartition, End> ends) {
         if (ends.isEmpty()) return List.of();
         SourceGroups reader = new SourceGroups(source);

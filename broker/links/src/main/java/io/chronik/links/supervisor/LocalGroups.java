@@ -1,11 +1,11 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
 import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceGroups;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

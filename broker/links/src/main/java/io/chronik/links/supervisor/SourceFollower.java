@@ -1,6 +1,5 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.admin.Failure;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.progress.PartitionProgress;
@@ -21,6 +20,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.chronik.links.verify;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.link.verify.ClusterReader;
 import io.chronik.admin.link.verify.DirectReader;
 import io.chronik.admin.link.verify.LogComparison;
@@ -12,6 +10,8 @@ import io.chronik.links.source.SourceConfig;
 import io.chronik.links.source.SourceErrors;
 import io.chronik.links.source.SourceFailure;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

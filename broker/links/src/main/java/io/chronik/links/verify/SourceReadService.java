@@ -1,7 +1,5 @@
 package io.chronik.links.verify;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.verify.RelayedReader;
 import io.chronik.admin.link.verify.SourceRead;
 import io.chronik.api.authorization.AdminChange;
@@ -15,6 +13,8 @@ import io.chronik.links.source.SourceFailure;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.chronik.links.verify;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.verify.ClusterReader;
 import io.chronik.admin.link.verify.DirectReader;
 import io.chronik.links.source.SourceAdmin;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceConfig;
 import io.chronik.links.source.SourceFailure;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

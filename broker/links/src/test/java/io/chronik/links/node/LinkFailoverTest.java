@@ -4,7 +4,6 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSpec;
 import io.chronik.admin.link.Promotion;
@@ -14,6 +13,7 @@ import io.chronik.links.secret.KeyFiles;
 import io.chronik.links.secret.SealedProperties;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.protocol.AdminResults;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.Node;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.chronik.links.node;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.protocol.AdminResults;
 import io.chronik.server.Node;
 import io.chronik.server.TestCluster;
 import java.nio.file.Path;

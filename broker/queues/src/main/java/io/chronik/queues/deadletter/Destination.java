@@ -1,11 +1,11 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.ListValue;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;

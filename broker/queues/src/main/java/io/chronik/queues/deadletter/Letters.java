@@ -1,6 +1,6 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.deadletter.DeadOffsets.Dead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.chronik.queues.deadletter;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.server.api.configs.DeadLetterOwner;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.deadletter.Selection;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 
 /// What nodes send each other about redriven records.

@@ -2,7 +2,6 @@ package io.chronik.queues.redrive;
 
 import static io.chronik.api.extension.ExtensionService.require;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
@@ -15,6 +14,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.chronik.queues.retention;
 
-import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.scan.DueTime;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;

@@ -1,8 +1,8 @@
 package io.chronik.queues.retention;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.share.DelaySettings;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.deadletter.Destination;
 import java.util.ArrayList;
 import java.util.Comparator;

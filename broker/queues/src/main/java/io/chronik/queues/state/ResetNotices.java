@@ -1,12 +1,12 @@
 package io.chronik.queues.state;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.chronik.queues.status;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.share.QueuePartition;
 import io.chronik.admin.share.ShareOffsets;
 import io.chronik.api.client.Impersonation;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import io.chronik.server.feature.ClusterContext;
 import java.util.HashMap;
 import java.util.List;

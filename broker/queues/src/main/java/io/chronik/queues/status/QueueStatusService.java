@@ -1,6 +1,5 @@
 package io.chronik.queues.status;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.share.QueuePartition;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.admin.share.ShareGroupReader;
@@ -8,6 +7,7 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;

@@ -2,7 +2,6 @@ package io.chronik.queues.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.metadata.ClusterImage;
@@ -13,6 +12,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.server.api.configs.DeadLetterOwner;
 import java.util.Collections;
 import java.util.List;

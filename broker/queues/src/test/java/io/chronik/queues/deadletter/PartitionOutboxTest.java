@@ -4,10 +4,10 @@ import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.VirtualLanes;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.DeadLetterRange;
 import java.util.ArrayList;
 import java.util.Arrays;

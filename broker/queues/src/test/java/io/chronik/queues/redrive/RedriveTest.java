@@ -10,10 +10,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.base.Backoff;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.scan.RecordScan;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.BatchDecoder;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.chronik.queues.retention;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.scan.DueForms;
 import io.chronik.queues.partition.stored.DelayRule;
 import io.chronik.queues.partition.stored.ListedRange;

@@ -3,7 +3,7 @@ package io.chronik.queues.state;
 import static io.chronik.queues.state.StateCluster.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

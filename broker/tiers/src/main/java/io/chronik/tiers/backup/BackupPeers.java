@@ -2,10 +2,10 @@ package io.chronik.tiers.backup;
 
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import java.util.concurrent.CompletableFuture;
 
 /// The requests about the backup that nodes send each other, on the internal listener.

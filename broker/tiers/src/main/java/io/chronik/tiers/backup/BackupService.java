@@ -2,11 +2,11 @@ package io.chronik.tiers.backup;
 
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,12 +1,12 @@
 package io.chronik.tiers.collect;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.StoreClaim;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

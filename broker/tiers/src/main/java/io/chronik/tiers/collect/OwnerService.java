@@ -1,6 +1,5 @@
 package io.chronik.tiers.collect;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.storage.OwnerRequest;
 import io.chronik.admin.storage.StoreOwner;
 import io.chronik.api.authorization.AdminChange;
@@ -8,6 +7,7 @@ import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.tiers.owner.OwnerMarker;
 import java.util.List;

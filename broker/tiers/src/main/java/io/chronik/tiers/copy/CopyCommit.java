@@ -1,6 +1,5 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -14,6 +13,7 @@ import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.metadata.tier.TiersImage;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.tiers.format.ObjectKey;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.restore.RestoreRequest.DescribeRestore;
@@ -12,6 +11,7 @@ import io.chronik.api.extension.ExtensionService;
 import io.chronik.base.Tags;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.TopicOrigin;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.restore.plan.TopicCreation;

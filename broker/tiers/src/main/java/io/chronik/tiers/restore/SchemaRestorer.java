@@ -1,6 +1,5 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaTopicFormat;
@@ -14,6 +13,7 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.protocol.Failure;
 import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;

@@ -1,6 +1,6 @@
 package io.chronik.tiers.status;
 
-import io.chronik.admin.DurationText;
+import io.chronik.protocol.DurationText;
 import io.chronik.tiers.copy.CopyStatus;
 import io.chronik.tiers.read.RemoteReads;
 import java.time.Duration;

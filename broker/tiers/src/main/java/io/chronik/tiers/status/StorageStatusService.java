@@ -1,6 +1,5 @@
 package io.chronik.tiers.status;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatusRequest;
 import io.chronik.api.authorization.AdminChange;
@@ -12,6 +11,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.function.Supplier;

@@ -4,15 +4,15 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.backup.BackupRequest;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.api.records.HoldSource;
 import io.chronik.log.TestLogs;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.partitions.RemoteParts;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deletion;

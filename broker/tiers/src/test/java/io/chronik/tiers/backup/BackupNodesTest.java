@@ -3,15 +3,15 @@ package io.chronik.tiers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.backup.BackupRequest;
 import io.chronik.admin.backup.BackupStatus;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.server.TestCluster;
 import io.chronik.tiers.TiersFeature;
 import io.chronik.tiers.backup.point.BackupPoints;

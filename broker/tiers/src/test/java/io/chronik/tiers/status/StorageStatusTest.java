@@ -3,11 +3,11 @@ package io.chronik.tiers.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.storage.StorageStatus;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
 import io.chronik.admin.storage.StorageStatusRequest;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.server.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;

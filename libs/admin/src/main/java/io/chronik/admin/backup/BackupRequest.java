@@ -1,7 +1,7 @@
 package io.chronik.admin.backup;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 
 /// What a client can ask about the backup. The controller responds.
 public sealed interface BackupRequest {

@@ -2,9 +2,9 @@ package io.chronik.admin.carrier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.io.DataOutput;

@@ -1,8 +1,8 @@
 package io.chronik.admin.carrier;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.extension.BootstrapConnection;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.extension.BootstrapConnection;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.Map;

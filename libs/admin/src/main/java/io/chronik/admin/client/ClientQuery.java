@@ -1,7 +1,7 @@
 package io.chronik.admin.client;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.Optional;
 
 /// Asks for the clients that are connected, or were in the last 15 minutes.

@@ -2,8 +2,8 @@ package io.chronik.admin.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,6 +1,6 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

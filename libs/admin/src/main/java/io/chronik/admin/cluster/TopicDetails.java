@@ -1,9 +1,9 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.holds.TopicHolds;
 import io.chronik.admin.link.MirrorOf;
 import io.chronik.admin.storage.StorageStatus.TopicStorage;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.holds.TopicHolds;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

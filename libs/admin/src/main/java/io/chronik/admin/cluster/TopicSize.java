@@ -1,7 +1,7 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
-import io.chronik.admin.NotFound;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
+import io.chronik.protocol.NotFound;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

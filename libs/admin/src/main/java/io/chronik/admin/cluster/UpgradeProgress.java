@@ -1,7 +1,7 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

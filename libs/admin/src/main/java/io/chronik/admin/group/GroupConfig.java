@@ -2,7 +2,7 @@ package io.chronik.admin.group;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.ChronikTaggedField;
-import io.chronik.admin.NodeClient;
+import io.chronik.protocol.ChronikTaggedField;
+import io.chronik.protocol.NodeClient;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

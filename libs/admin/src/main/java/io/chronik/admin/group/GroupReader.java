@@ -2,13 +2,13 @@ package io.chronik.admin.group;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.NotFound;
-import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.LeaderClient;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.NotFound;
+import io.chronik.protocol.Offsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

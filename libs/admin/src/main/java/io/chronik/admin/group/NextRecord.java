@@ -1,8 +1,8 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.protocol.Failure;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;

@@ -1,11 +1,11 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NotFound;
-import io.chronik.admin.Offsets;
-import io.chronik.admin.StartPoint;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NotFound;
+import io.chronik.protocol.Offsets;
+import io.chronik.protocol.StartPoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

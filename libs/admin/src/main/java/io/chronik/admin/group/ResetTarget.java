@@ -1,6 +1,6 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.StartPoint;
+import io.chronik.protocol.StartPoint;
 import java.time.Instant;
 import java.util.Locale;
 

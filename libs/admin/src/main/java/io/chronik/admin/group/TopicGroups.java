@@ -1,7 +1,7 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NotFound;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NotFound;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

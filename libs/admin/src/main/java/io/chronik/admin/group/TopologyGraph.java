@@ -1,8 +1,8 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.group.LayeredGraph.NodeId;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.chronik.admin.link;
 
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.admin.link;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

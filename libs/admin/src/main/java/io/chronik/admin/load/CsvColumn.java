@@ -1,8 +1,8 @@
 package io.chronik.admin.load;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.chronik.admin.load;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.DataType.Scalar;
 import java.util.ArrayList;

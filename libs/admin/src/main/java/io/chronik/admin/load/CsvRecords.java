@@ -1,8 +1,8 @@
 package io.chronik.admin.load;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
 import io.chronik.admin.schema.RecordEncoder;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.DataType.Scalar;
 import java.nio.charset.StandardCharsets;

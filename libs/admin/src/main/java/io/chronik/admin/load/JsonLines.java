@@ -1,7 +1,7 @@
 package io.chronik.admin.load;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RecordEncoder;
+import io.chronik.protocol.Failure;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

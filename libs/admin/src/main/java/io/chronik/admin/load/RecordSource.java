@@ -1,6 +1,6 @@
 package io.chronik.admin.load;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

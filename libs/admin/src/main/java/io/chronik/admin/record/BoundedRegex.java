@@ -2,8 +2,8 @@ package io.chronik.admin.record;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.chronik.admin.Failure;
 import io.chronik.base.PatternSize;
+import io.chronik.protocol.Failure;
 import org.jspecify.annotations.Nullable;
 
 /// An RE2 regular expression with a bound on its running time, which is proportional to the pattern's size times

@@ -1,6 +1,6 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;

@@ -2,7 +2,7 @@ package io.chronik.admin.record;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.chronik.admin.DidYouMean;
+import io.chronik.protocol.DidYouMean;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.List;
 
 /// Selects records. Terms that follow each other must all match; `OR` separates alternatives and binds less tightly.

@@ -1,9 +1,9 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.FilterLexer.Symbol;
 import io.chronik.admin.record.FilterLexer.Term;
 import io.chronik.admin.record.FilterLexer.Token;
+import io.chronik.protocol.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

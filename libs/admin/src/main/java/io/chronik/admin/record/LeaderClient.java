@@ -1,10 +1,10 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.record.LeaderRequest.Fetched;
 import io.chronik.admin.record.LeaderRequest.Transport;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

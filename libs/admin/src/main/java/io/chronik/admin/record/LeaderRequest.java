@@ -2,7 +2,7 @@ package io.chronik.admin.record;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

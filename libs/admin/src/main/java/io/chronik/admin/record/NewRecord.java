@@ -2,11 +2,11 @@ package io.chronik.admin.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RecordEncoders;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.Failure;
 import io.chronik.base.Backoff;
+import io.chronik.protocol.Failure;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

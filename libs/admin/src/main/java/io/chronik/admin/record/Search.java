@@ -1,6 +1,6 @@
 package io.chronik.admin.record;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

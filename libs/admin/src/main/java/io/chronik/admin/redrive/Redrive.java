@@ -1,10 +1,10 @@
 package io.chronik.admin.redrive;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.redrive.RedriveCounts.Kind;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,13 +1,13 @@
 package io.chronik.admin.redrive;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
-import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.Offsets;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

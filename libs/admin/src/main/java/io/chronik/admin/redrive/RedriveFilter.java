@@ -2,9 +2,9 @@ package io.chronik.admin.redrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.StartPoint;
-import io.chronik.admin.deadletter.DeadLetter;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.StartPoint;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;

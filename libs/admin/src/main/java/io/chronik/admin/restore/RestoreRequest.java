@@ -1,7 +1,7 @@
 package io.chronik.admin.restore;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.Map;
 import java.util.Optional;
 

@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.record.LeaderRequest;
 import io.chronik.admin.record.PartitionSource;
@@ -13,6 +11,8 @@ import io.chronik.admin.record.Retries;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

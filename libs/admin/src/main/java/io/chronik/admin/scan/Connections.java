@@ -2,9 +2,9 @@ package io.chronik.admin.scan;
 
 import static org.apache.kafka.clients.admin.AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.record.LeaderRequest;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

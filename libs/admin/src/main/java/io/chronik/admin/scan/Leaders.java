@@ -1,6 +1,6 @@
 package io.chronik.admin.scan;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

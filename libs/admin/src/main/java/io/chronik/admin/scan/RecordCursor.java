@@ -1,9 +1,9 @@
 package io.chronik.admin.scan;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.chronik.admin.scan;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 

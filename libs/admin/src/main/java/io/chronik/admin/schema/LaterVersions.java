@@ -1,6 +1,6 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Finds the versions by which the records of a schema are resolved: those that follow it in its subject. That is the
 /// subject of one of the three naming strategies. It asks the registry once for each subject and version, so an object
-/// is one view of the registry. Every method throws a [io.chronik.admin.Failure]. Not thread-safe.
+/// is one view of the registry. Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
     /// The typed form of a schema's records changes only when this does.
     ///

@@ -1,8 +1,8 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;

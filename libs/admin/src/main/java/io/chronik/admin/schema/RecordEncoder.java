@@ -1,7 +1,7 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;

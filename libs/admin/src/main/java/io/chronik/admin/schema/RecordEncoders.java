@@ -1,7 +1,7 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.wire.SchemaId;
 import io.chronik.schemas.wire.WireFormat;

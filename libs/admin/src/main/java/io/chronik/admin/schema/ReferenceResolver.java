@@ -1,6 +1,6 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaSource;

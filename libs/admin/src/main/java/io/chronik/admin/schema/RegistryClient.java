@@ -1,8 +1,8 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;

@@ -1,8 +1,8 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.HttpStatus;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.HttpStatus;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// Queries for browsing Chronik's own registry, which unlike [RegistryClient] need not work with any other. Every
-/// method throws a [io.chronik.admin.Failure].
+/// method throws a [io.chronik.protocol.Failure].
 public final class RegistryQueries {
     /// A version of a subject under which a schema is registered.
     public record Usage(String subject, int version) {}

@@ -8,6 +8,6 @@ import io.chronik.schemas.protocol.RegistryResponse;
 public interface RegistryTransport {
     /// Returns the registry's response, which may be an error.
     ///
-    /// @throws io.chronik.admin.Failure if no registry responds
+    /// @throws io.chronik.protocol.Failure if no registry responds
     RegistryResponse send(RegistryRequest request);
 }

@@ -1,7 +1,7 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaType;
 import java.util.LinkedHashMap;

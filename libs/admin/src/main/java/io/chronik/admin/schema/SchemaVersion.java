@@ -1,6 +1,6 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record SchemaVersion(
         return new SchemaVersion(subject, version, id, guid, isDeleted, definition);
     }
 
-    /// The fields of the REST API's form, for [io.chronik.admin.Json].
+    /// The fields of the REST API's form, for [io.chronik.protocol.Json].
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("subject", subject);

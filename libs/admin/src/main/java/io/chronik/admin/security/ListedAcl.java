@@ -1,8 +1,8 @@
 package io.chronik.admin.security;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.base.SubjectAcls;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

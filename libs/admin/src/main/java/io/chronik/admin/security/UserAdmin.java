@@ -1,6 +1,6 @@
 package io.chronik.admin.security;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.chronik.admin.share;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 
 /// Asks any node for the state of share partitions. Like DescribeShareGroupOffsets, it needs DESCRIBE on each group

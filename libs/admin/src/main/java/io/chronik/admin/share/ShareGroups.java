@@ -1,8 +1,8 @@
 package io.chronik.admin.share;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NotFound;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NotFound;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.chronik.admin.share;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

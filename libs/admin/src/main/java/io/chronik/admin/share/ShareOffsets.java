@@ -1,7 +1,7 @@
 package io.chronik.admin.share;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NodeClient;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NodeClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.chronik.admin.storage;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 
 /// The requests of `chronik storage claim` and `chronik storage pins`. The response shows the state afterwards.
 public sealed interface OwnerRequest {

@@ -1,7 +1,7 @@
 package io.chronik.admin.storage;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.Optional;
 
 /// Asks for the state of the object store, and of the topics that have data in it.

@@ -1,8 +1,8 @@
 package io.chronik.admin.transaction;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.transaction.PartitionTransaction.Writer;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

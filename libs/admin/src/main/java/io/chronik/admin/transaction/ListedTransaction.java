@@ -1,6 +1,6 @@
 package io.chronik.admin.transaction;
 
-import io.chronik.admin.AdminResults;
+import io.chronik.protocol.AdminResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

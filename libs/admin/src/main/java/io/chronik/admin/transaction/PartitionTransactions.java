@@ -1,10 +1,10 @@
 package io.chronik.admin.transaction;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
-import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.transaction.PartitionTransaction.Writer;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Offsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.chronik.admin.transaction;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

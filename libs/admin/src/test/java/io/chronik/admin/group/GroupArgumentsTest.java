@@ -3,7 +3,7 @@ package io.chronik.admin.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.StartPoint;
+import io.chronik.protocol.StartPoint;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

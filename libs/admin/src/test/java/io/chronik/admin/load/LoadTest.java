@@ -6,10 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryResponse;

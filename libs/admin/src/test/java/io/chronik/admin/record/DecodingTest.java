@@ -3,11 +3,11 @@ package io.chronik.admin.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.schemas.wire.WireFormat;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Json;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

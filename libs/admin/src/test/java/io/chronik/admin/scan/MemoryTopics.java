@@ -3,11 +3,11 @@ package io.chronik.admin.scan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryTransport;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.chronik.http.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;

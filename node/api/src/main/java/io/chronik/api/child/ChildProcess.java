@@ -3,11 +3,11 @@ package io.chronik.api.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElseGet;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.RecordCodec;
 import io.chronik.api.memory.ResidentMemory;
 import io.chronik.host.isolation.Causes;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.RecordCodec;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

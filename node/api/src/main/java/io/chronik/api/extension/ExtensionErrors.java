@@ -1,7 +1,7 @@
 package io.chronik.api.extension;
 
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.extension.MalformedMessage;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.extension.MalformedMessage;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;

@@ -1,13 +1,13 @@
 package io.chronik.api.extension;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.extension.Extension.Reply;
 import io.chronik.api.ServiceCluster;
 import io.chronik.metadata.NodeImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.response.ErrorResponses;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.extension.Extension.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

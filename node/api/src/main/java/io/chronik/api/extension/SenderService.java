@@ -1,8 +1,8 @@
 package io.chronik.api.extension;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 
 /// Serves an [Extension] to clients. The methods are called in order, on a virtual thread of the node that received

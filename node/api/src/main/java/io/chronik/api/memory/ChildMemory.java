@@ -1,9 +1,9 @@
 package io.chronik.api.memory;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.memory.ProcessBudget.Admission;
 import io.chronik.api.memory.ProcessBudget.Child;
 import io.chronik.api.memory.ProcessBudget.Share;
+import io.chronik.protocol.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.protocol.Failure;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;

@@ -1,13 +1,13 @@
 package io.chronik.partitions.handover;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Lane;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package io.chronik.partitions.lease;
 
-import io.chronik.admin.extension.Extension.Reply;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Lane;
 import io.chronik.host.liveness.LoadAwareClock;
@@ -8,6 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.protocol.extension.Extension.Reply;
 import io.chronik.quorum.MetadataLog;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.chronik.partitions.lease;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.ExtensionErrors;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.MetadataLog;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.chronik.partitions.repair;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,5 @@
 package io.chronik.partitions.repair;
 
-import io.chronik.admin.extension.Extension.Reply;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.read.LogView;
@@ -13,6 +12,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension.Reply;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.io.IOException;

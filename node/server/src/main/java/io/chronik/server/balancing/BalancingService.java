@@ -1,9 +1,5 @@
 package io.chronik.server.balancing;
 
-import io.chronik.admin.balancing.BalancingRequest;
-import io.chronik.admin.balancing.BalancingResponse;
-import io.chronik.admin.balancing.MovesPlan;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
@@ -15,6 +11,10 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.BalancingDecisions;
 import io.chronik.metadata.controller.balancing.RebalancePlan;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.balancing.BalancingResponse;
+import io.chronik.protocol.balancing.MovesPlan;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.ControllerRequest.Context;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;

@@ -1,7 +1,5 @@
 package io.chronik.server.balancing;
 
-import io.chronik.admin.balancing.BalancingStatus;
-import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
@@ -12,6 +10,8 @@ import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.balancing.Obstacles;
 import io.chronik.metadata.controller.balancing.RebalancePlan;
 import io.chronik.metadata.controller.partitions.Reassignments;
+import io.chronik.protocol.balancing.BalancingStatus;
+import io.chronik.protocol.balancing.MovesPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,5 @@
 package io.chronik.server.clock;
 
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.extension.Extension.Reply;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
@@ -12,6 +9,9 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.extension.Extension.Reply;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

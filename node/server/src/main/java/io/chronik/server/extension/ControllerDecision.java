@@ -1,9 +1,9 @@
 package io.chronik.server.extension;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.ExtensionErrors;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.net.ClientRequest;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.ControllerRequest;
 import io.chronik.quorum.controller.ControllerRequest.Context;
 import io.chronik.quorum.controller.ControllerRequest.RespondWhen;

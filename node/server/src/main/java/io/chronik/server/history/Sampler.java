@@ -1,6 +1,6 @@
 package io.chronik.server.history;
 
-import io.chronik.admin.stats.StatsSample;
+import io.chronik.protocol.stats.StatsSample;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;

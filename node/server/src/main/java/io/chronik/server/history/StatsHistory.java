@@ -1,11 +1,11 @@
 package io.chronik.server.history;
 
-import io.chronik.admin.ChronikTaggedField;
-import io.chronik.admin.stats.StatsSample;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
 import io.chronik.net.DelegatingRequest;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.protocol.ChronikTaggedField;
+import io.chronik.protocol.stats.StatsSample;
 import io.chronik.replication.Partition;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.TrafficTotals;

@@ -1,10 +1,10 @@
 package io.chronik.server.scrub;
 
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
-import io.chronik.admin.scrub.ScrubStatus.Damage;
 import io.chronik.partitions.repair.RepairStatus;
 import io.chronik.partitions.repair.Repairs;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
+import io.chronik.protocol.scrub.ScrubStatus.Damage;
 import io.chronik.replication.Dispute;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.feature.ClusterContext;

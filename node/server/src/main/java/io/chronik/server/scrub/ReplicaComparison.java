@@ -1,12 +1,12 @@
 package io.chronik.server.scrub;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.util.ArrayList;

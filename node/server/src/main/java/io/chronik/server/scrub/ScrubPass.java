@@ -1,12 +1,12 @@
 package io.chronik.server.scrub;
 
-import io.chronik.admin.scrub.ScrubStatus;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.protocol.scrub.ScrubStatus;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.chronik.server.scrub;
 
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.scrub.ScrubRequest;
-import io.chronik.admin.scrub.ScrubStatus;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.scrub.ScrubRequest;
+import io.chronik.protocol.scrub.ScrubStatus;
 import io.chronik.server.feature.ClusterContext;
 import java.util.Collection;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.chronik.server.trash;
 
-import io.chronik.admin.trash.TrashRequest;
-import io.chronik.admin.trash.TrashRequest.DescribeTrash;
-import io.chronik.admin.trash.TrashRequest.ListTrash;
-import io.chronik.admin.trash.TrashRequest.PurgeFromTrash;
-import io.chronik.admin.trash.TrashRequest.RestoreFromTrash;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.protocol.trash.TrashRequest;
+import io.chronik.protocol.trash.TrashRequest.DescribeTrash;
+import io.chronik.protocol.trash.TrashRequest.ListTrash;
+import io.chronik.protocol.trash.TrashRequest.PurgeFromTrash;
+import io.chronik.protocol.trash.TrashRequest.RestoreFromTrash;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;

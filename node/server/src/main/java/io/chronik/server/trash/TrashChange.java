@@ -1,12 +1,12 @@
 package io.chronik.server.trash;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.trash.MissedMarkers;
 import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.controller.trash.TrashPurges;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.quorum.controller.ControllerRequest;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.List;

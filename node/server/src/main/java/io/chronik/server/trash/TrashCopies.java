@@ -1,10 +1,10 @@
 package io.chronik.server.trash;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.util.HashMap;
 import java.util.List;

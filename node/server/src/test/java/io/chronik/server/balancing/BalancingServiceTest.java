@@ -3,7 +3,6 @@ package io.chronik.server.balancing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.metadata.ClusterImage;
@@ -12,6 +11,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.protocol.balancing.BalancingRequest;
 import io.chronik.quorum.controller.InMemoryMetadata;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.chronik.server.trash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.trash.TrashRequest;
-import io.chronik.admin.trash.TrashRequest.PurgeFromTrash;
-import io.chronik.admin.trash.TrashRequest.RestoreFromTrash;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.protocol.trash.TrashRequest;
+import io.chronik.protocol.trash.TrashRequest.PurgeFromTrash;
+import io.chronik.protocol.trash.TrashRequest.RestoreFromTrash;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -6,12 +6,12 @@ import static io.chronik.admin.carrier.RegistryCodec.writeBytes;
 import static io.chronik.admin.carrier.RegistryCodec.writeString;
 
 import io.chronik.admin.carrier.RegistryCodec;
-import io.chronik.admin.extension.Codec;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Codec;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Read;

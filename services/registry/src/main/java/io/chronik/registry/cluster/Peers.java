@@ -1,9 +1,9 @@
 package io.chronik.registry.cluster;
 
-import io.chronik.admin.extension.Extension.Reply;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
+import io.chronik.protocol.extension.Extension.Reply;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Standing;
 import io.chronik.registry.store.Deadline;

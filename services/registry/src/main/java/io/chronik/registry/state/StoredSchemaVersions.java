@@ -2,10 +2,10 @@ package io.chronik.registry.state;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaTopicFormat;
 import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.protocol.Failure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

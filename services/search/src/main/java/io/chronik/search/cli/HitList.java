@@ -2,11 +2,11 @@ package io.chronik.search.cli;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.chronik.admin.JsonObject;
 import io.chronik.base.JsonFactories;
-import io.chronik.cli.output.Counted;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.commands.output.Counted;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.TerminalEscapes;
+import io.chronik.protocol.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;

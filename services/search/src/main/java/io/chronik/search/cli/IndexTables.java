@@ -1,8 +1,8 @@
 package io.chronik.search.cli;
 
-import io.chronik.admin.JsonObject;
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.JsonObject;
+import io.chronik.protocol.balancing.ByteSize;
 import io.chronik.search.message.IndexStatus;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.chronik.search.cli;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.client.QueryInput;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.client.QueryInput;
+import io.chronik.commands.output.Terminal;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchRequest;
 import io.chronik.search.message.SearchResponse;

@@ -1,6 +1,6 @@
 package io.chronik.search.cli;
 
-import io.chronik.cli.client.Converters;
+import io.chronik.commands.client.Converters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.chronik.search.cli;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.extension.RecordCodec;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.protocol.IndexSpec;

@@ -1,9 +1,9 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.base.Digests;
+import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.Gap;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;

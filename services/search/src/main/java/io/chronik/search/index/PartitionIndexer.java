@@ -1,10 +1,10 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.protocol.Failure;
 import io.chronik.search.embedding.EmbeddingFailed;
 import io.chronik.search.index.Checkpoint.Position;
 import io.chronik.search.index.DocumentWriter.Change;

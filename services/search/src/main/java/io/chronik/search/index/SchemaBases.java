@@ -1,8 +1,8 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.protocol.Failure;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.protocol.Failure;
 import io.chronik.search.embedding.EmbeddingFailed;
 import io.chronik.search.index.Checkpoint.Position;
 import io.chronik.search.protocol.IndexSpec;

@@ -2,11 +2,11 @@ package io.chronik.search.mapping;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.DataType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.chronik.search.message;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 
 /// The requests about search indexes. Bodies are the JSON of Elasticsearch's API.

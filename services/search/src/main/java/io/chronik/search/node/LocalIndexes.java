@@ -1,11 +1,11 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.base.Backoff;
 import io.chronik.host.isolation.Causes;
+import io.chronik.protocol.Failure;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.SearchCall;

@@ -1,7 +1,7 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
 

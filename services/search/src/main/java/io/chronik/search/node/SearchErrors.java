@@ -1,6 +1,6 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;
 import java.util.LinkedHashMap;

@@ -3,13 +3,13 @@ package io.chronik.search.node;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.Objects.requireNonNullElseGet;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
 import io.chronik.api.child.ChildGroup;
 import io.chronik.api.child.ChildLaunch;
 import io.chronik.api.child.ChildProcess;
 import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchResponse;

@@ -1,11 +1,11 @@
 package io.chronik.search.node;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.Sender;
 import io.chronik.api.extension.SenderService;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.search.message.SearchRequest;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;

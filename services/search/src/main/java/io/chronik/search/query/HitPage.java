@@ -2,9 +2,9 @@ package io.chronik.search.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.RecordAddress;
 import io.chronik.search.query.hit.HitFormat;
 import io.chronik.search.query.hit.HitReader;

@@ -1,8 +1,8 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.aggregation.Aggregations;

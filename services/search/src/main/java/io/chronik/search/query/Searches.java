@@ -1,9 +1,9 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;

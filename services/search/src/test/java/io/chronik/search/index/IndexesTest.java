@@ -4,9 +4,9 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.protocol.Json;
 import io.chronik.search.embedding.LoopbackEndpoint;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;

@@ -5,7 +5,7 @@ import static io.chronik.search.query.IndexedTopics.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.query.RandomOrders.Order;
 import java.time.Instant;
 import java.time.LocalDate;

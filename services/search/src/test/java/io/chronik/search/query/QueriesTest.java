@@ -3,7 +3,7 @@ package io.chronik.search.query;
 import static io.chronik.search.query.IndexedTopics.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.VectorField;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.message.SearchResponse;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.VectorField;
 import java.util.Comparator;
 import java.util.List;

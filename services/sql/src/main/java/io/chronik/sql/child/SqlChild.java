@@ -2,9 +2,9 @@ package io.chronik.sql.child;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.api.child.ChildServer;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.engine.EngineQuery;
 import io.chronik.sql.engine.QueryDatabase;

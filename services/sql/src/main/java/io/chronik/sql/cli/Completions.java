@@ -1,7 +1,7 @@
 package io.chronik.sql.cli;
 
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.TerminalEscapes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.chronik.sql.cli;
 
-import io.chronik.cli.client.Converters;
+import io.chronik.commands.client.Converters;
 import io.chronik.sql.message.SqlQuery;
 import java.time.Duration;
 import java.util.List;

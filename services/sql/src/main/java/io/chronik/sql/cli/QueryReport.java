@@ -1,7 +1,7 @@
 package io.chronik.sql.cli;
 
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.cli.output.Counted;
+import io.chronik.commands.output.Counted;
+import io.chronik.protocol.balancing.ByteSize;
 import io.chronik.sql.message.SqlStats;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.chronik.sql.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.cli.output.Counted;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.commands.output.Counted;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.TerminalEscapes;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.ByteSize;
 import io.chronik.sql.message.ResultFormat;
 import io.chronik.sql.message.ResultWriter;
 import io.chronik.sql.message.SqlClient;

@@ -1,6 +1,6 @@
 package io.chronik.sql.cli;
 
-import io.chronik.cli.output.TerminalEscapes;
+import io.chronik.commands.output.TerminalEscapes;
 import io.chronik.sql.message.CellKind;
 import io.chronik.sql.message.SqlPage;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.chronik.sql.cli;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.QueryInput;
-import io.chronik.cli.client.StopSignal;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.QueryInput;
+import io.chronik.commands.client.StopSignal;
+import io.chronik.commands.output.Terminal;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlClient;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package io.chronik.sql.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.QueryInput;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.client.QueryInput;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Terminal;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

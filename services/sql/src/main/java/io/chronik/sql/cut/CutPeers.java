@@ -1,6 +1,5 @@
 package io.chronik.sql.cut;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.Cut;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.extension.PeerCall;
@@ -9,6 +8,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import java.util.Collection;
 import java.util.List;

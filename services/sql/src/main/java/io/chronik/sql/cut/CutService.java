@@ -1,6 +1,5 @@
 package io.chronik.sql.cut;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.Cut;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
@@ -13,6 +12,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.syntax.QueryRejected;

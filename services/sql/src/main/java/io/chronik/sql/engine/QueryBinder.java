@@ -2,9 +2,9 @@ package io.chronik.sql.engine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.prune.Pruning;
 import io.chronik.sql.syntax.ColumnUses;

@@ -3,7 +3,7 @@ package io.chronik.sql.engine;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;

@@ -1,8 +1,8 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.syntax.QueryRejected;
 import io.chronik.sql.syntax.SqlNames;

@@ -2,10 +2,10 @@ package io.chronik.sql.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Json;
 import io.chronik.sql.message.ResultFormat;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;

@@ -1,11 +1,11 @@
 package io.chronik.sql.http;
 
-import io.chronik.admin.JsonObject;
 import io.chronik.http.AccessLevel;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.JsonObject;
 import io.chronik.sql.message.ResultFormat;
 import io.chronik.sql.message.ResultWriter;
 import io.chronik.sql.message.SqlColumn;

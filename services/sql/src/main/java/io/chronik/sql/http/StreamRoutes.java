@@ -2,14 +2,14 @@ package io.chronik.sql.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.http.AccessLevel;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import io.chronik.sql.message.JsonCells;
 import io.chronik.sql.message.ResultFormat;
 import io.chronik.sql.message.SqlError;

@@ -2,8 +2,8 @@ package io.chronik.sql.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.csv.CsvCells;
+import io.chronik.protocol.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.chronik.sql.message;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.Map;
 
 /// Runs queries on the first bootstrap server that responds, one at a time. It connects on first use.

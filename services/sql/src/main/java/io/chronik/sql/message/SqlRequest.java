@@ -1,7 +1,7 @@
 package io.chronik.sql.message;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 
 /// A request of the CLI about the query of its connection. A connection has at most one query, which ends when the
 /// connection closes. Each response is the next page, or only the progress if there is none within a quarter second.

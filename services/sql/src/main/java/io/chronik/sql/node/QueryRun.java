@@ -1,8 +1,8 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.process.EngineProcess;

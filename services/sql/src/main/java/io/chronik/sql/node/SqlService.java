@@ -1,11 +1,11 @@
 package io.chronik.sql.node;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.Sender;
 import io.chronik.api.extension.SenderService;
 import io.chronik.net.ClientConnection;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.message.SqlQuery;

@@ -1,6 +1,5 @@
 package io.chronik.sql.process;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
 import io.chronik.api.child.ChildGroup;
 import io.chronik.api.child.ChildLaunch;
@@ -10,6 +9,7 @@ import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.net.JarURLConnection;

@@ -1,6 +1,6 @@
 package io.chronik.sql.process;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

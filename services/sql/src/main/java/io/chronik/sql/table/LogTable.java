@@ -2,9 +2,9 @@ package io.chronik.sql.table;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.table.columns.ScanColumn;

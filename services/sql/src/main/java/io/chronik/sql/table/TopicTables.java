@@ -1,7 +1,7 @@
 package io.chronik.sql.table;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.SqlTypes;

@@ -1,6 +1,5 @@
 package io.chronik.sql.time;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.TimeLimits;
 import io.chronik.api.ServiceCluster;
@@ -13,6 +12,7 @@ import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.chronik.sql.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;

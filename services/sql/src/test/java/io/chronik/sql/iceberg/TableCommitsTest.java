@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.catalog.StoreCatalog;
 import io.chronik.sql.iceberg.commit.Committer;

@@ -3,7 +3,7 @@ package io.chronik.sql.iceberg;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.server.TestCluster;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.TableStatus;

@@ -1,7 +1,7 @@
 package io.chronik.sql.table;
 
-import io.chronik.admin.Json;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;

@@ -26,7 +26,7 @@ class ArchitectureTest {
             .importPackages("io.chronik");
 
     private static final String[] BELOW_THE_NODE = {
-        "base", "log", "metadata", "replication", "coordinators", "admin", "host", "net", "tls", "http", "api"
+        "base", "log", "metadata", "replication", "coordinators", "protocol", "host", "net", "tls", "http", "api"
     };
 
     private static final String[] PURE = {
@@ -41,7 +41,9 @@ class ArchitectureTest {
                 "metadata",
                 "replication",
                 "coordinators",
+                "protocol",
                 "admin",
+                "commands",
                 "quorum",
                 "partitions",
                 "server",
@@ -131,21 +133,24 @@ class ArchitectureTest {
         mayUse("coordinators", "base", "metadata");
         mayUse("schemas", "base");
         mayUse("objectstore", "base");
-        mayUse("admin", "base", "schemas");
+        mayUse("protocol", "base");
+        mayUse("admin", "base", "protocol", "schemas");
         mayUse("host", "base", "log", "metadata");
         mayUse("net", "base", "log", "metadata", "host");
         mayUse("tls", "base", "log", "metadata", "host", "net");
-        mayUse("http", "base", "metadata", "admin", "host", "net");
+        mayUse("http", "base", "metadata", "protocol", "host", "net");
+        mayUse("commands", "base", "log", "metadata", "protocol", "admin", "schemas", "host", "net", "tls");
         mayUse("api", BELOW_THE_NODE);
         mayUse("quorum", "base", "log", "metadata", "replication", "host", "net");
         mayUse("partitions", belowTheNodeAnd("quorum"));
-        for (String module : List.of("server", "groups", "transactions", "security", "links", "queues", "telemetry")) {
-            mayUse(module, theNodeAnd());
+        for (String module : List.of("server", "transactions", "security")) mayUse(module, theNodeAnd());
+        for (String module : List.of("groups", "links", "queues", "telemetry")) {
+            mayUse(module, theNodeAnd("admin"));
         }
-        mayUse("tiers", theNodeAnd("objectstore"));
-        mayUse("console", theNodeAnd("schemas"));
+        mayUse("tiers", theNodeAnd("admin", "objectstore"));
+        mayUse("console", theNodeAnd("admin", "schemas"));
         for (String service : List.of("registry", "search", "sql")) {
-            mayUse(service, belowTheNodeAnd("schemas", "objectstore", "cli.client", "cli.output"));
+            mayUse(service, belowTheNodeAnd("admin", "schemas", "objectstore", "commands"));
         }
     }
 

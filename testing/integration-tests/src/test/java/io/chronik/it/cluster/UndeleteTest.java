@@ -4,11 +4,11 @@ import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.cluster.TopicDetails;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.trash.TrashClient;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

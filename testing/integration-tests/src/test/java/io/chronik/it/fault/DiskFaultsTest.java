@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.trash.TrashClient;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.wire.RawKafka;
 import io.chronik.it.wire.RawKafka.Topic;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.trash.TrashClient;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.chronik.it.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Json;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -10,6 +9,7 @@ import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.TempDirs;
+import io.chronik.protocol.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

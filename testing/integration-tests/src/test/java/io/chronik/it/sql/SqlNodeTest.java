@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.holds.HoldsRequest;
-import io.chronik.admin.holds.TopicHolds;
 import io.chronik.it.fault.files.Harm;
 import io.chronik.it.node.Clients;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.holds.HoldsRequest;
+import io.chronik.protocol.holds.TopicHolds;
 import io.chronik.sql.message.SqlClient;
 import io.chronik.sql.message.SqlError.Kind;
 import io.chronik.sql.message.SqlQuery;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.chronik.admin.Json;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterMatcher;
@@ -17,6 +16,7 @@ import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.registry.RegistryHttp;
 import io.chronik.it.sql.RandomHistory.Field;
+import io.chronik.protocol.Json;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.WireFormat;
 import java.io.IOException;

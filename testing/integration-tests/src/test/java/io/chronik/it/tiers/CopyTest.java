@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Soak;
@@ -13,6 +12,7 @@ import io.chronik.it.node.TempDirs;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.server.TestCluster;
 import io.chronik.server.extension.ControllerDecision;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package io.chronik.it.tiers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.admin.holds.HoldsRequest;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.holds.HoldsRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.TempDirs;
+import io.chronik.protocol.NodeClient;
 import io.chronik.server.TestCluster;
 import io.chronik.tiers.format.ObjectKey;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.chronik.it.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.Trend;
@@ -11,6 +10,7 @@ import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.TempDirs;
+import io.chronik.protocol.NodeClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.NotFound;
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.ItemResults;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.client.ItemResults;
 import io.chronik.metadata.security.AclHost;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.NotFound;
 import io.chronik.security.acl.AclPolicy;
 import java.util.ArrayList;
 import java.util.List;

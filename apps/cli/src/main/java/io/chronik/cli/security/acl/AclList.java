@@ -1,9 +1,9 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.security.ListedAcl;
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.AdminResults;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;

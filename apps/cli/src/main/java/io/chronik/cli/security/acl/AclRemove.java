@@ -1,10 +1,10 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.security.ListedAcl;
-import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.metadata.security.AclHost;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.DidYouMean;
 import io.chronik.base.SubjectAcls;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.partitions.api.AuthorizedOperations;
+import io.chronik.protocol.DidYouMean;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;

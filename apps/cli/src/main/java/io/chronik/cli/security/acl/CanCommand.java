@@ -1,7 +1,7 @@
 package io.chronik.cli.security.acl;
 
 import io.chronik.admin.security.ListedAcl;
-import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
 import org.apache.kafka.clients.admin.Admin;

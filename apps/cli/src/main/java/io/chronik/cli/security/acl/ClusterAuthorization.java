@@ -1,10 +1,10 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.security.ListedAcl;
 import io.chronik.api.authorization.Permission;
+import io.chronik.protocol.AdminResults;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.List;

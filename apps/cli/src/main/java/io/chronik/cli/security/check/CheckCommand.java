@@ -1,7 +1,7 @@
 package io.chronik.cli.security.check;
 
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.output.OneLine;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.output.OneLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package io.chronik.cli.security.check;
 
-import io.chronik.admin.AdminResults;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.TlsProbe;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.cli.security.acl.ClusterAuthorization;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.TlsProbe;
+import io.chronik.protocol.AdminResults;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.Pem;

@@ -1,11 +1,11 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.security.user.PasswordGenerator;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.cert.X509Certificate;

@@ -1,9 +1,9 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.BaseCommand;
-import io.chronik.cli.output.Output;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.output.Output;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.protocol.Failure;
 import io.chronik.quorum.directory.NodeProperties;
 import io.chronik.tls.ClusterTls;
 import io.chronik.tls.Pem;

@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

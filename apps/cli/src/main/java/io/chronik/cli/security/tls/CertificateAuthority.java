@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
 import io.chronik.base.Digests;
+import io.chronik.protocol.Failure;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;

@@ -1,12 +1,12 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
-import io.chronik.cli.client.ConnectionOptions;
-import io.chronik.cli.client.TlsProbe;
 import io.chronik.cli.cluster.NodeAdminClients;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.TlsProbe;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.protocol.Failure;
 import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.client.ConnectionOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;

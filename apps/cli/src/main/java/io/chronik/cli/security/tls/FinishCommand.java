@@ -1,8 +1,8 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.protocol.Failure;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.metadata.security.SecurityMode;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.Pem;
 import java.security.KeyPair;

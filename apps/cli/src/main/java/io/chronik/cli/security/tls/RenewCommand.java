@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.protocol.Failure;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

@@ -3,8 +3,8 @@ package io.chronik.cli.security.tls;
 import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.text.TextFile;
+import io.chronik.protocol.Failure;
 import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.cli.output.Output;
+import io.chronik.commands.output.Output;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.admin.Failure;
-import io.chronik.cli.output.Terminal;
+import io.chronik.commands.output.Terminal;
 import io.chronik.host.text.TextFile;
+import io.chronik.protocol.Failure;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.cli.client.CommandGroup;
+import io.chronik.commands.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik security user`.

@@ -1,10 +1,10 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.admin.NotFound;
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.ItemResults;
 import io.chronik.cli.security.acl.ClusterAuthorization;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.client.ItemResults;
+import io.chronik.protocol.NotFound;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

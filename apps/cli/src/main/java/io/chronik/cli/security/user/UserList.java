@@ -1,9 +1,9 @@
 package io.chronik.cli.security.user;
 
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.output.Table;
 import io.chronik.cli.security.acl.ClusterAuthorization;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.output.Table;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.Comparator;
 import java.util.List;

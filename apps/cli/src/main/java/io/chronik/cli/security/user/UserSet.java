@@ -1,8 +1,8 @@
 package io.chronik.cli.security.user;
 
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.output.Table;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;

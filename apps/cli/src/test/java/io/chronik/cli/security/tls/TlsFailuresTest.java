@@ -3,7 +3,7 @@ package io.chronik.cli.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
-import io.chronik.cli.client.TlsProbe;
+import io.chronik.commands.client.TlsProbe;
 import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,11 +1,11 @@
 package io.chronik.tiers.backup.cut;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.api.records.CommitPause;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.copy.Copier;
 import java.util.Collection;

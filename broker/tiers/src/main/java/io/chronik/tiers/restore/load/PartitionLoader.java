@@ -1,6 +1,5 @@
 package io.chronik.tiers.restore.load;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Backoff;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
@@ -11,6 +10,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;

@@ -1,9 +1,9 @@
 package io.chronik.admin.link.verify;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.verify.RecordDigest.Visibility;
 import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.protocol.Failure;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.chronik.admin.link.verify;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.link.verify.SourceRead.GroupsResult;
 import io.chronik.admin.link.verify.SourceRead.ReadGroups;
 import io.chronik.admin.link.verify.SourceRead.ReadRecords;
 import io.chronik.admin.link.verify.SourceRead.ReadTopics;
 import io.chronik.admin.link.verify.SourceRead.RecordsResult;
 import io.chronik.admin.link.verify.SourceRead.TopicsResult;
+import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.chronik.admin.schema.migration;
 
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.chronik.admin.schema.migration;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.Json;
-import io.chronik.admin.JsonObject;
 import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.chronik.admin.schema.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryTransport;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.net.ConnectException;

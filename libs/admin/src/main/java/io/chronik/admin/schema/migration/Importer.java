@@ -1,9 +1,9 @@
 package io.chronik.admin.schema.migration;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

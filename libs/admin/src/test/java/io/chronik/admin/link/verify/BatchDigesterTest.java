@@ -5,8 +5,8 @@ import static io.chronik.admin.link.verify.RecordDigest.Visibility.VISIBLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.protocol.Failure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.chronik.server.api.configs;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.api.authorization.Caller;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,5 @@
 package io.chronik.server.holds.status;
 
-import io.chronik.admin.extension.Extension;
-import io.chronik.admin.holds.HoldsRequest;
-import io.chronik.admin.holds.TopicHolds;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
@@ -13,6 +10,9 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.holds.HoldsRequest;
+import io.chronik.protocol.holds.TopicHolds;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;

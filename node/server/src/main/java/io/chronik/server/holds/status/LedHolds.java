@@ -1,10 +1,10 @@
 package io.chronik.server.holds.status;
 
-import io.chronik.admin.holds.TopicHolds;
 import io.chronik.metadata.TopicImage;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.holds.HeldBytes;
 import io.chronik.partitions.holds.HoldReport;
+import io.chronik.protocol.holds.TopicHolds;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;

@@ -2,12 +2,12 @@ package io.chronik.server.api.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.deadletter.DeadLetter;
 import io.chronik.api.authorization.Caller;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.SecurityCommand;
+import io.chronik.protocol.deadletter.DeadLetter;
 import java.net.InetAddress;
 import java.util.List;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;

@@ -1,6 +1,6 @@
 package io.chronik.search.query.aggregation;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.SearchScope;

@@ -1,10 +1,10 @@
 package io.chronik.search.query.hit;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.search.query.request.Deadline;
 import java.util.List;
 import java.util.NavigableSet;

@@ -2,7 +2,7 @@ package io.chronik.search.query.ranking;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Json;
+import io.chronik.protocol.Json;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
 import io.chronik.search.query.request.Element;

@@ -2,11 +2,11 @@ package io.chronik.sql.copies.bucket;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.CopyFile;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.chronik.sql.copies.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;

@@ -2,8 +2,8 @@ package io.chronik.sql.copies.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.extension.MalformedMessage;
-import io.chronik.admin.extension.RecordCodec;
+import io.chronik.protocol.extension.MalformedMessage;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;

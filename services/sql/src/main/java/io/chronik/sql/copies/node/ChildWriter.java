@@ -2,7 +2,6 @@ package io.chronik.sql.copies.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.api.ServiceCluster;
@@ -10,6 +9,7 @@ import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.api.memory.ProcessBudget.Child;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.child.CopyCall;
 import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.process.EngineProcess;

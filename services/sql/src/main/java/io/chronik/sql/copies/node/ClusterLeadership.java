@@ -1,6 +1,5 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
@@ -13,6 +12,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.sql.copies.plan.LeaderLog;

@@ -1,12 +1,12 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.metadata.TopicImage;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.copies.query.CopiesRequest;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.isolation.Causes;
+import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;

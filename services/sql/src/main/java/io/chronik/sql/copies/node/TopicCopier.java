@@ -1,8 +1,8 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.bucket.BucketLayout;
 import io.chronik.sql.copies.bucket.TopicObjects;
 import io.chronik.sql.copies.child.WrittenFile;

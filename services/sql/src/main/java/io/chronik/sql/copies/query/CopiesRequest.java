@@ -1,8 +1,8 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.copies.plan.CopyFile;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

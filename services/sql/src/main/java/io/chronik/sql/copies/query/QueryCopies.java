@@ -1,11 +1,11 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.storage.StorageStatus.Use;
 import io.chronik.api.child.ClusterAccess;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.TopicFiles;

@@ -1,9 +1,9 @@
 package io.chronik.sql.iceberg.catalog;
 
-import io.chronik.admin.Failure;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.StoreCall;
 import io.chronik.sql.iceberg.state.TableStopped;
 import java.io.IOException;

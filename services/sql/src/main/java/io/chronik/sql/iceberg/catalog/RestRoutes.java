@@ -2,8 +2,6 @@ package io.chronik.sql.iceberg.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.RecordCodec;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.host.config.NodeSettings;
@@ -13,6 +11,8 @@ import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Response;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.sql.iceberg.state.Head;
 import io.chronik.sql.iceberg.state.TableKeys;
 import io.chronik.sql.iceberg.state.TableStopped;

@@ -2,10 +2,10 @@ package io.chronik.sql.iceberg.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.MalformedMessage;
-import io.chronik.admin.extension.RecordCodec;
 import io.chronik.objectstore.Content;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.MalformedMessage;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.sql.iceberg.state.Head;
 import io.chronik.sql.iceberg.state.TableKeys;
 import io.chronik.sql.iceberg.state.TableStopped;

@@ -1,12 +1,12 @@
 package io.chronik.sql.iceberg.child;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.child.ChildServer;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.host.isolation.Causes;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.StoreCall;
 import io.chronik.sql.iceberg.state.TableStopped;

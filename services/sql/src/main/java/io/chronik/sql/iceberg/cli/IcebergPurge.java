@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.cli;
 
-import io.chronik.cli.client.Converters;
-import io.chronik.cli.output.Counted;
+import io.chronik.commands.client.Converters;
+import io.chronik.commands.output.Counted;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.IcebergTables;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.chronik.sql.iceberg.cli;
 
-import io.chronik.admin.balancing.ByteSize;
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.output.OneLine;
-import io.chronik.cli.output.Table;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Table;
+import io.chronik.protocol.balancing.ByteSize;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.IcebergTables;
 import io.chronik.sql.iceberg.message.TableStatus;

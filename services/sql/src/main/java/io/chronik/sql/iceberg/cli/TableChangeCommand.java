@@ -1,8 +1,8 @@
 package io.chronik.sql.iceberg.cli;
 
-import io.chronik.admin.extension.ExtensionClient;
-import io.chronik.cli.client.ConnectedCommand;
-import io.chronik.cli.output.Confirmation;
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.IcebergTables;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.commit;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.state.Head;

@@ -1,6 +1,6 @@
 package io.chronik.sql.iceberg.commit;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.catalog.NodeStore;

@@ -1,10 +1,10 @@
 package io.chronik.sql.iceberg.files;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.iceberg.call.Write;
 import io.chronik.sql.iceberg.call.Written;

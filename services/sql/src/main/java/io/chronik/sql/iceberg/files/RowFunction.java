@@ -1,6 +1,6 @@
 package io.chronik.sql.iceberg.files;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.columns.Columns;
 import io.chronik.sql.iceberg.columns.Field;
 import io.chronik.sql.syntax.SqlNames;

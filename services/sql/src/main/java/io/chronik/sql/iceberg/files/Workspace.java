@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.files;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.iceberg.call.StoreCall;

@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.message;
 
-import io.chronik.admin.extension.Extension;
 import io.chronik.base.Tags;
+import io.chronik.protocol.extension.Extension;
 import java.util.Optional;
 
 /// A request about Iceberg tables, to any node.

@@ -2,9 +2,9 @@ package io.chronik.sql.iceberg.node;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.text.PropertiesFile;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.Job;
 import java.io.IOException;
 import java.net.URL;

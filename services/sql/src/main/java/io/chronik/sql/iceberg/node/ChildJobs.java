@@ -3,13 +3,13 @@ package io.chronik.sql.iceberg.node;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.call.StoreCall;

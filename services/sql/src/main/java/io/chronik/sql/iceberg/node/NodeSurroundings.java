@@ -1,7 +1,5 @@
 package io.chronik.sql.iceberg.node;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.child.ChildEnded;
 import io.chronik.api.extension.PeerCall;
@@ -13,6 +11,8 @@ import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.WallClock;
 import io.chronik.sql.iceberg.call.ChildCall;
 import io.chronik.sql.iceberg.call.Job;

@@ -1,7 +1,5 @@
 package io.chronik.sql.iceberg.node;
 
-import io.chronik.admin.Failure;
-import io.chronik.admin.extension.Extension;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
@@ -12,6 +10,8 @@ import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.message.IcebergRequest;
 import io.chronik.sql.iceberg.message.IcebergTables;

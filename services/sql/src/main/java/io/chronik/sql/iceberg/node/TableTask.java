@@ -1,8 +1,8 @@
 package io.chronik.sql.iceberg.node;
 
-import io.chronik.admin.Failure;
 import io.chronik.api.child.ChildEnded;
 import io.chronik.host.isolation.Causes;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.iceberg.commit.Committer;
 import io.chronik.sql.iceberg.commit.Schedule;

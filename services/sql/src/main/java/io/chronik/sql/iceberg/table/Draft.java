@@ -2,7 +2,7 @@ package io.chronik.sql.iceberg.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.extension.RecordCodec;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.iceberg.state.Decoding;
 import io.chronik.sql.iceberg.state.Progress;

@@ -2,8 +2,8 @@ package io.chronik.sql.iceberg.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.extension.MalformedMessage;
-import io.chronik.admin.extension.RecordCodec;
+import io.chronik.protocol.extension.MalformedMessage;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.sql.iceberg.columns.Columns;
 import io.chronik.sql.iceberg.state.TableSettings;
 import io.chronik.sql.iceberg.state.TableState;

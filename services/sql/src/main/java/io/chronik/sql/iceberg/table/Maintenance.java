@@ -2,7 +2,7 @@ package io.chronik.sql.iceberg.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.Failure;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.iceberg.columns.Columns;

@@ -1,7 +1,7 @@
 package io.chronik.sql.iceberg.table;
 
-import io.chronik.admin.Failure;
 import io.chronik.host.isolation.Causes;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.iceberg.call.Job;
 import io.chronik.sql.iceberg.call.NewFile;
 import io.chronik.sql.iceberg.call.StoreCall;

@@ -1,10 +1,10 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.protocol.Failure;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

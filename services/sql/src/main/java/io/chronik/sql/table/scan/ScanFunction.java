@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.SqlTypes;

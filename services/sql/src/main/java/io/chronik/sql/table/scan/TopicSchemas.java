@@ -1,7 +1,5 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
@@ -9,6 +7,8 @@ import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;

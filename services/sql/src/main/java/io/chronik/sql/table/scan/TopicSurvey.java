@@ -1,8 +1,8 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.Failure;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.json.MemberPositions;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.chronik.sql.copies.node;
 
-import static io.chronik.admin.AdminResults.await;
+import static io.chronik.protocol.AdminResults.await;
 import static io.chronik.server.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.client.Impersonation;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.server.TestCluster;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.message.SqlClient;

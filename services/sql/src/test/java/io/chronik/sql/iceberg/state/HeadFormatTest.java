@@ -3,7 +3,7 @@ package io.chronik.sql.iceberg.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.extension.RecordCodec;
+import io.chronik.protocol.extension.RecordCodec;
 import org.junit.jupiter.api.Test;
 
 class HeadFormatTest {

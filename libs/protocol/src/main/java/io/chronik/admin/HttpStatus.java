@@ -1,6 +1,0 @@
-package io.chronik.admin;
-
-/// The cause of a [Failure] that is another server's HTTP error.
-public interface HttpStatus {
-    int status();
-}

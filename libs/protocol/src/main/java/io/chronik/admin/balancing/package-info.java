@@ -1,6 +1,0 @@
-/// The balancer's protocol, which the CLI and the console use, and the offer to replicate topics that have a single
-/// replica. Start reading at [BalancingRequest].
-@NullMarked
-package io.chronik.admin.balancing;
-
-import org.jspecify.annotations.NullMarked;

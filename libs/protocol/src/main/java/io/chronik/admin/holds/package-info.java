@@ -1,5 +1,0 @@
-/// What keeps the records of a topic from being deleted.
-@NullMarked
-package io.chronik.admin.holds;
-
-import org.jspecify.annotations.NullMarked;

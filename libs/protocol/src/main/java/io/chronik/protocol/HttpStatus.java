@@ -1,0 +1,6 @@
+package io.chronik.protocol;
+
+/// The cause of a [Failure] that is another server's HTTP error.
+public interface HttpStatus {
+    int status();
+}

@@ -1,0 +1,5 @@
+/// The headers of a dead letter.
+@NullMarked
+package io.chronik.protocol.deadletter;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+package io.chronik.protocol.extension;
+
+/// The JSON of an [Extension]'s messages, for other channels and for small files.
+public final class RecordCodec {
+    private RecordCodec() {}
+
+    public static <T> byte[] write(Class<T> type, T value) {
+        return RecordWriter.write(type, value);
+    }
+
+    /// @throws MalformedMessage if `json` is not one value of `type`
+    public static <T> T read(Class<T> type, byte[] json) {
+        return RecordReader.read(type, json, RecordReader.UnknownFields.REJECT);
+    }
+}
