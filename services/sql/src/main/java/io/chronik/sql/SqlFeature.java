@@ -7,6 +7,7 @@ import io.chronik.api.ServingNode;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.sql.copies.node.ParquetCopies;
@@ -16,13 +17,13 @@ import io.chronik.sql.http.SqlRoutes;
 import io.chronik.sql.node.NodeQueries;
 import io.chronik.sql.node.QueryMetrics;
 import io.chronik.sql.node.SqlService;
-import io.chronik.sql.postgres.PostgresConfig;
-import io.chronik.sql.postgres.PostgresPort;
 import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.protocol.QueryPort;
 import io.chronik.sql.protocol.SqlQueries;
 import io.chronik.sql.time.TimeLimitService;
 import java.io.IOException;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class SqlFeature implements Service {
             new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);
     private volatile @Nullable ServiceCluster cluster;
-    private @Nullable PostgresConfig postgres;
+    private QueryPort.@Nullable Configured postgres;
 
     @Override
     public String name() {
@@ -48,11 +49,8 @@ public final class SqlFeature implements Service {
 
     @Override
     public void configure(ServiceNode node) {
-        if (!node.config()
-                .settings()
-                .text(PostgresConfig.LISTENER)
-                .orElse("off")
-                .equals("off")) postgres = PostgresConfig.of(node.config());
+        if (!node.config().settings().text(QueryPort.LISTENER).orElse("off").equals("off"))
+            postgres = postgresPort().configure(node.config());
         node.router()
                 .addLazily(
                         List.of("/v1/sql", "/_sql"),
@@ -85,10 +83,17 @@ public final class SqlFeature implements Service {
         serving.node().lifecycle().onStop(queries);
         // Before the copies, so that the port can tell its clients if they fail.
         if (postgres != null)
-            serving.node()
-                    .lifecycle()
-                    .onStop(new PostgresPort(postgres, serving.cluster().security(), guardedQueries(), guard()));
+            serving.node().lifecycle().onStop(postgres.open(serving.cluster().security(), guardedQueries(), guard()));
         copies.start(serving);
+    }
+
+    private static QueryPort postgresPort() {
+        return ServiceLoader.load(QueryPort.class, QueryPort.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(
+                        () -> new ConfigProblem(
+                                QueryPort.LISTENER
+                                        + " is set, but this installation has no chronik-postgres jar; reinstall Chronik, or set it to off"));
     }
 
     private SqlQueries guardedQueries() {

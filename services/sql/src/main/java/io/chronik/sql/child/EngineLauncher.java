@@ -5,35 +5,51 @@ import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The main class of every child that runs DuckDB. Its arguments are the URL of DuckDB's jar, the real main class,
 /// and the arguments of that class.
 ///
 /// DuckDB's driver unpacks its native library whenever it finds it as a resource, and only otherwise uses
-/// `java.library.path`. So the driver, and this module with it, is loaded by a class loader that hides the
-/// resource.
+/// `java.library.path`. So the driver is loaded by a class loader that hides the resource, and with it this module and
+/// that of the main class.
 public final class EngineLauncher extends URLClassLoader {
     static {
         registerAsParallelCapable();
     }
 
-    private EngineLauncher(URL... jars) {
+    private final List<String> prefixes;
+
+    private EngineLauncher(List<String> prefixes, URL... jars) {
         super(jars, EngineLauncher.class.getClassLoader());
+        this.prefixes = prefixes;
     }
 
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-        URL module = EngineLauncher.class.getProtectionDomain().getCodeSource().getLocation();
-        ClassLoader loader = new EngineLauncher(module, URI.create(arguments[0]).toURL());
+        Class<?> main = Class.forName(arguments[1], false, EngineLauncher.class.getClassLoader());
+        ClassLoader loader = new EngineLauncher(
+                List.of("org.duckdb.", prefixOf(EngineLauncher.class), prefixOf(main)),
+                jarOf(EngineLauncher.class),
+                jarOf(main),
+                URI.create(arguments[0]).toURL());
         Thread.currentThread().setContextClassLoader(loader);
         Object rest = Arrays.copyOfRange(arguments, 2, arguments.length);
         loader.loadClass(arguments[1]).getMethod("main", String[].class).invoke(null, rest);
     }
 
+    /// `io.chronik.MODULE.`
+    private static String prefixOf(Class<?> type) {
+        return type.getName().substring(0, type.getName().indexOf('.', "io.chronik.".length()) + 1);
+    }
+
+    private static URL jarOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation();
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith("org.duckdb.") && !name.startsWith("io.chronik.sql."))
-            return super.loadClass(name, resolve);
+        if (prefixes.stream().noneMatch(name::startsWith)) return super.loadClass(name, resolve);
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             return loaded != null ? loaded : findClass(name);

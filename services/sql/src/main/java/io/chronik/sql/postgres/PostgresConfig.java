@@ -6,6 +6,7 @@ import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.sql.protocol.QueryPort;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +22,7 @@ public record PostgresConfig(
         int maxConnections,
         long idleMs,
         long cursorIdleMs) {
-    /// A constant, so that reading the setting does not load this class.
-    public static final String LISTENER = "chronik.sql.postgres.listener";
-
+    static final String LISTENER = QueryPort.LISTENER;
     private static final String ALLOW = "chronik.insecure.listener.allow";
 
     /// @throws ConfigProblem if the address is malformed, or exposes an unsecured port
