@@ -45,6 +45,8 @@
     <module>broker/telemetry</module>
     <module>broker/tiers</module>
     <module>services/sql</module>
+    <module>services/iceberg</module>
+    <module>services/postgres</module>
     <module>services/search</module>
     <module>apps/console</module>
     <module>apps/junit</module>
@@ -138,6 +140,8 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-cli</artifactId><version>${project.version}</version></dependency>

@@ -48,7 +48,9 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-search</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-iceberg</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-postgres</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 
   <build>

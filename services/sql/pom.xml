@@ -21,12 +21,8 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-commands</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId></dependency>
-    <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId></dependency>
-    <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>
-    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
     <!-- The jars differ only in their native library. A child loads the one for its platform. -->
@@ -42,9 +38,18 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Schemas in memory, for the tests of Iceberg tables. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- Only the jar for all platforms (80 MB) has the library for macOS, and only for ARM64. -->

@@ -81,8 +81,9 @@ class ShippedLibrariesTest {
                 Pattern.compile("(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring).*");
         try (JarFile file = new JarFile(cli.toFile(), false)) {
             String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
+            // Each of these modules comes before its libraries.
             assertThat(Stream.of(classPath.split(" ", -1))
-                            .filter(jar -> !jar.matches("chronik-(search|sql)-.*")) // Each brings its libraries.
+                            .filter(jar -> !jar.matches("chronik-(search|sql|iceberg|postgres)-.*"))
                             .dropWhile(unused.asMatchPredicate().negate()))
                     .isNotEmpty()
                     .allMatch(unused.asMatchPredicate());

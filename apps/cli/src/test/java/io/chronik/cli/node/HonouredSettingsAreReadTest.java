@@ -13,6 +13,7 @@ import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.feature.Feature;
+import io.chronik.sql.protocol.QueryPort;
 import io.chronik.tls.NodeTls;
 import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
@@ -74,6 +75,7 @@ class HonouredSettingsAreReadTest {
                 Feature.class));
         ServiceLoader.load(Feature.class).forEach(feature -> ofModules.add(feature.getClass()));
         ServiceLoader.load(Service.class).forEach(service -> ofModules.add(service.getClass()));
+        ServiceLoader.load(QueryPort.class).forEach(port -> ofModules.add(port.getClass()));
         for (Class<?> ofModule : ofModules) {
             Path module = Path.of(
                     ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());

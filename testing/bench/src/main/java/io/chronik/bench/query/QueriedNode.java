@@ -148,7 +148,7 @@ public final class QueriedNode implements AutoCloseable {
     }
 
     List<ProcessHandle> icebergChildren() {
-        return children("io.chronik.sql.iceberg.");
+        return children("io.chronik.iceberg.");
     }
 
     private List<ProcessHandle> children(String mainClass) {

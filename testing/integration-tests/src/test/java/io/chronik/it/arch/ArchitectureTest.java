@@ -59,6 +59,8 @@ class ArchitectureTest {
                 "objectstore",
                 "tiers",
                 "sql",
+                "iceberg",
+                "postgres",
                 "search",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
@@ -122,8 +124,8 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /// The server knows no feature, and no feature knows another. A new feature needs no line here to be kept out of
-    /// these modules.
+    /// The server knows no feature, and no feature knows another, except that two build on SQL. A new feature needs no
+    /// line here to be kept out of these modules.
     @Test
     void modulesDependDownwardsOnly() {
         mayUse("base");
@@ -152,6 +154,8 @@ class ArchitectureTest {
         for (String service : List.of("registry", "search", "sql")) {
             mayUse(service, belowTheNodeAnd("admin", "schemas", "objectstore", "commands"));
         }
+        mayUse("iceberg", belowTheNodeAnd("admin", "schemas", "objectstore", "commands", "sql"));
+        mayUse("postgres", belowTheNodeAnd("admin", "sql.message", "sql.protocol", "sql.syntax"));
     }
 
     @Test

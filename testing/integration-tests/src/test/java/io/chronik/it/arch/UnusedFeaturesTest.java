@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
             " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore"
-                    + "|sql|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
+                    + "|sql|iceberg|postgres|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
                     + "|org\\.apache\\.(?:iceberg|hc)|com\\.github\\.benmanes|org\\.roaringbitmap|io\\.airlift"
                     + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
@@ -39,7 +39,7 @@ class UnusedFeaturesTest {
                 .jvm("-Xlog:class+load:file=" + classLog)
                 .start()) {
             assertThat(featureClasses(classLog))
-                    .contains("io.chronik.groups.GroupsFeature", "io.chronik.sql.iceberg.IcebergFeature")
+                    .contains("io.chronik.groups.GroupsFeature", "io.chronik.iceberg.IcebergFeature")
                     .isSubsetOf(
                             "io.chronik.console.ConsoleFeature",
                             "io.chronik.groups.GroupsFeature",
@@ -63,7 +63,7 @@ class UnusedFeaturesTest {
                             "io.chronik.sql.QueryHolds",
                             "io.chronik.sql.SqlFeature",
                             "io.chronik.sql.copies.node.ParquetCopies",
-                            "io.chronik.sql.iceberg.IcebergFeature",
+                            "io.chronik.iceberg.IcebergFeature",
                             "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.tiers.TiersFeature",
                             "io.chronik.tiers.store.StoreSettings",
@@ -92,8 +92,8 @@ class UnusedFeaturesTest {
                             "io.chronik.search.http.SearchRoutes",
                             "io.chronik.search.node.NodeSearch",
                             "io.chronik.sql.copies.node.NodeCopies",
-                            "io.chronik.sql.iceberg.message.IcebergRequest",
-                            "io.chronik.sql.iceberg.node.NodeTables",
+                            "io.chronik.iceberg.message.IcebergRequest",
+                            "io.chronik.iceberg.node.NodeTables",
                             "io.chronik.sql.node.NodeQueries",
                             "io.chronik.sql.process.EngineProcesses",
                             "io.chronik.sql.protocol.SqlQueries",

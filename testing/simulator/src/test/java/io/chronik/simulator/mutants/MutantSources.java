@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /// Finds the source file of a [Mutant] in the checkout, in whichever module and package it is, and applies the change.
 final class MutantSources {
     /// Modules that the simulation does not run.
-    private static final List<String> NOT_SIMULATED =
-            List.of("bench", "cli", "commands", "console", "junit", "protocol", "search", "sql");
+    private static final List<String> NOT_SIMULATED = List.of(
+            "bench", "cli", "commands", "console", "iceberg", "junit", "postgres", "protocol", "search", "sql");
 
     private static final List<Path> SOURCES = sources();
 

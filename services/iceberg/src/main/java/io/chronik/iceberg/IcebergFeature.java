@@ -1,0 +1,152 @@
+package io.chronik.iceberg;
+
+import io.chronik.api.Service;
+import io.chronik.api.ServiceCluster;
+import io.chronik.api.ServiceNode;
+import io.chronik.api.ServingNode;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.extension.Extensions;
+import io.chronik.api.records.HoldSource;
+import io.chronik.base.Lazy;
+import io.chronik.base.Tags;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.http.AccessLevel;
+import io.chronik.http.Call;
+import io.chronik.http.Route;
+import io.chronik.http.protocol.HttpError;
+import io.chronik.iceberg.catalog.RestRoutes;
+import io.chronik.iceberg.message.IcebergRequest;
+import io.chronik.iceberg.message.IcebergTables;
+import io.chronik.iceberg.node.CatalogSettings;
+import io.chronik.iceberg.node.NodeTables;
+import io.chronik.iceberg.node.TableService;
+import io.chronik.iceberg.state.TableSettings;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+
+/// Adds Iceberg tables to a node. Nothing else is loaded until a topic enables one, or a client asks.
+public final class IcebergFeature implements Service, HoldSource {
+    private final Lazy<NodeTables> tables =
+            new Lazy<>(() -> cluster().node().guard().build(() -> new NodeTables(cluster(), this::isServing)));
+    private volatile @Nullable ServiceCluster cluster;
+    private volatile @Nullable ServingNode serving;
+
+    @Override
+    public String name() {
+        return "iceberg";
+    }
+
+    @Override
+    public boolean isOptional() {
+        return true;
+    }
+
+    @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        if (settings.isSet(CatalogSettings.URL)
+                || settings.isSet(CatalogSettings.FILE)
+                || settings.isSet(CatalogSettings.NAMESPACE)) CatalogSettings.check(settings, problems);
+    }
+
+    @Override
+    public void configure(ServiceNode node) {
+        node.router()
+                .addLazily(
+                        List.of("/iceberg", "/v1/iceberg"),
+                        () -> routes(node.config().settings()));
+        node.metrics().register(families -> IcebergMetrics.collect(families, tables.ifBuilt()));
+        node.health()
+                .add(() -> tables.ifBuilt().isEmpty() ? List.of() : tables.get().findings());
+    }
+
+    private List<Route> routes(NodeSettings settings) {
+        Function<Call, ClientPermissions> permissions = call -> cluster()
+                .security()
+                .permissionsOf(
+                        Caller.ofHttp(call.principal(), call.request().client().address()));
+        List<Route> routes =
+                new ArrayList<>(new RestRoutes(settings, () -> tables.get().catalog(), permissions).routes());
+        routes.add(Route.get(
+                        "/v1/iceberg", AccessLevel.READ, "Lists the Iceberg tables with their state, lag and errors.")
+                .json(
+                        IcebergTables.class,
+                        call -> service()
+                                .handle(new IcebergRequest.DescribeTables(Optional.empty()), permissions.apply(call))));
+        return routes;
+    }
+
+    @Override
+    public void install(ServiceCluster context) {
+        cluster = context;
+        context.node().lifecycle().onStop(tables);
+        context.node().guard().onDisabled(tables::close);
+        context.replicas().addHoldSource(this);
+        Extensions.serve(context, Tags.ICEBERG, () -> service());
+        Extensions.servePeers(
+                context.apis(), Tags.PEER_ICEBERG, request -> service().respondToPeer(request));
+        Extensions.servePeers(
+                context.apis(), Tags.PEER_ICEBERG_WRITE, request -> tables.get().respondToWrite(request));
+    }
+
+    @Override
+    public void start(ServingNode node) {
+        serving = node;
+        // Registered again, so that the child ends before the replicas close.
+        node.node().lifecycle().onStop(tables);
+        if (node.config().storage().directory().resolve("iceberg/keys").toFile().exists()) {
+            tables.get().onImage();
+            tables.get().deleteUnusedKeys();
+        }
+        node.cluster().metadata().addListener(this::onImage);
+    }
+
+    private void onImage(ImageDelta delta) {
+        boolean mayMatter = tables.ifBuilt().isPresent() && !delta.topics().isEmpty();
+        for (ConfigResource resource : delta.configs())
+            mayMatter |= delta.after().configOf(resource).containsKey(TableSettings.ENABLE);
+        if (mayMatter) tables.get().onImage();
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        TopicIdPartition id = partition.id();
+        if (!HoldKind.ICEBERG_TABLE.binds(wanted.deleter()) || InternalTopics.contains(id.topic())) return NOTHING_HELD;
+        ClusterImage image = cluster().metadata().image();
+        // A topic that has just moved to the trash has no settings here, and can come back.
+        if (image.topic(id.topicId()).isEmpty())
+            return CompletableFuture.completedFuture(List.of(Hold.unknown(name())));
+        if (!image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, id.topic()))
+                .containsKey(TableSettings.ENABLE)) return NOTHING_HELD;
+        Optional<TableSettings> settings = TableSettings.of(image, id.topic());
+        return settings.isEmpty() ? NOTHING_HELD : tables.get().holds().of(id, settings.get());
+    }
+
+    private TableService service() {
+        return new TableService(cluster(), tables.get());
+    }
+
+    private boolean isServing() {
+        ServingNode node = serving;
+        return node != null && node.obstacle().get().isEmpty();
+    }
+
+    private ServiceCluster cluster() {
+        ServiceCluster installed = cluster;
+        if (installed == null) throw new HttpError(503, "this node is still starting");
+        return installed;
+    }
+}

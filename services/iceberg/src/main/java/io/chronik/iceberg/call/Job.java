@@ -1,0 +1,60 @@
+package io.chronik.iceberg.call;
+
+import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.TableKeys;
+import io.chronik.iceberg.state.TableSettings;
+import io.chronik.iceberg.state.TableState;
+import io.chronik.iceberg.state.TableVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Work for the child, which keeps nothing but caches between jobs.
+public sealed interface Job {
+    record WriteFile(Write write) implements Job {}
+
+    /// Finds the columns that the records need.
+    ///
+    /// @param isSample whether the first records are enough
+    record Survey(Write write, boolean isSample) implements Job {}
+
+    /// @param base the last version that the node knows; empty if the table is to be created
+    /// @param nowMs the time for retention
+    record OnTable(
+            TableKeys keys,
+            TableState.Source source,
+            TableSettings settings,
+            Optional<ExternalCatalog> catalog,
+            Optional<TableVersion> base,
+            long nowMs,
+            Action action)
+            implements Job {}
+
+    /// @param properties of Iceberg's REST client
+    record ExternalCatalog(String namespace, Map<String, String> properties) {
+        @Override
+        public String toString() {
+            return namespace;
+        }
+    }
+
+    /// Each results in a version. With the built-in catalog, that takes effect only when the node commits it.
+    sealed interface Action {}
+
+    /// Creates the table, or loads and checks it.
+    record Open() implements Action {}
+
+    record Append(List<NewFile> files, Progress progress, Decoding decoding, boolean mayRewrite) implements Action {}
+
+    /// Does one step of rewriting, retention or merging, and expires snapshots.
+    record Maintain() implements Action {}
+
+    record Purge(Optional<Long> beforeMs, Optional<String> key) implements Action {}
+
+    /// Deletes the files that the base does not need.
+    record Sweep() implements Action {}
+
+    /// Removes the table from the external catalog.
+    record Drop(boolean isForced) implements Action {}
+}

@@ -1,0 +1,19 @@
+package io.chronik.iceberg.call;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.iceberg.columns.Columns;
+import java.util.Map;
+import java.util.Optional;
+
+/// A Parquet file that has been uploaded.
+///
+/// @param columns by field id, for some of the columns
+public record NewFile(String key, long sizeBytes, long records, Map<Integer, ColumnStats> columns) {
+    /// The bounds are in DuckDB's notation.
+    public record ColumnStats(long nulls, Optional<String> min, Optional<String> max) {}
+
+    public long errorRecords() {
+        return records - requireNonNull(columns.get(Columns.ERROR_ID)).nulls();
+    }
+}

@@ -1,0 +1,34 @@
+package io.chronik.iceberg.cli;
+
+import io.chronik.iceberg.message.IcebergRequest;
+import io.chronik.iceberg.message.IcebergTables;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `chronik iceberg drop`.
+@Command(
+        name = "drop",
+        description = {
+            "Delete an Iceberg table and its files.",
+            "If its topic still enables it, the table is built again from the records that the topic has."
+                    + " Needs DELETE on the topic."
+        },
+        footer = {"", "Examples:", "  chronik iceberg drop orders"})
+final class IcebergDrop extends TableChangeCommand {
+    @Option(
+            names = "--force",
+            description = "Delete the files even if a table in an external catalog may still use them.")
+    private boolean force;
+
+    @Override
+    public Integer call() {
+        IcebergTables after = confirmAndSend(
+                "Delete the table " + table + " for good, including rows that its topic no longer has?",
+                new IcebergRequest.DropTable(table, force));
+        output.show(
+                after,
+                out -> out.println(
+                        "Dropped the table " + table + ". If its topic still enables it, it is built again."));
+        return 0;
+    }
+}

@@ -1,0 +1,29 @@
+package io.chronik.iceberg.cli;
+
+import io.chronik.commands.client.ConnectedCommand;
+import io.chronik.commands.output.Confirmation;
+import io.chronik.iceberg.message.IcebergRequest;
+import io.chronik.iceberg.message.IcebergTables;
+import io.chronik.protocol.extension.ExtensionClient;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The base class of commands that delete data of one table.
+abstract class TableChangeCommand extends ConnectedCommand {
+    @Parameters(paramLabel = "TABLE", description = "The table.")
+    String table = "";
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    final IcebergTables confirmAndSend(String question, IcebergRequest.Change change) {
+        try (var cluster = new ExtensionClient(connection.clientProperties(), IcebergRequest.CHANGE_TIMEOUT_MS)) {
+            if (!yes) Confirmation.ask(output, question, "nothing was deleted");
+            IcebergTables after = cluster.send(IcebergRequest.EXTENSION, change);
+            after.warnings().forEach(output::warn);
+            return after;
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.chronik.iceberg.commit;
+
+import io.chronik.iceberg.call.ChildCall;
+import io.chronik.iceberg.call.Job;
+import io.chronik.iceberg.call.Write;
+import io.chronik.iceberg.call.Written;
+import io.chronik.iceberg.catalog.StoreCatalog;
+import io.chronik.replication.WallClock;
+import java.util.List;
+import java.util.Optional;
+
+/// What a committer uses of its node and the cluster. Thread-safe. Methods block, and may throw a `Failure`.
+public interface Surroundings {
+    StoreCatalog catalog();
+
+    Optional<Job.ExternalCatalog> externalCatalog();
+
+    WallClock clock();
+
+    /// Runs a job on this node.
+    ChildCall.Reply run(Job job);
+
+    /// Has each leader write a file with its own partitions. A leader's failure is one of the results.
+    List<Written> write(Write write);
+}

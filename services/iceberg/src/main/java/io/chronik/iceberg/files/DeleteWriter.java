@@ -1,0 +1,81 @@
+package io.chronik.iceberg.files;
+
+import io.chronik.iceberg.call.NewFile;
+import io.chronik.sql.syntax.SqlNames;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Writes the position deletes that leave the latest row of each key. A tombstone is a row that is deleted at once.
+/// Until its file is merged, it still beats an older record of its key that arrives from another partition.
+public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
+    /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions.
+    private static final String FIND_LOSERS = """
+            CREATE TABLE rivals AS
+                WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
+                SELECT *, EXISTS (FROM deleted d WHERE d.file = touched.file AND d.pos = touched.pos) AS is_deleted
+                FROM touched;
+            INSERT INTO losers
+                WITH lasts AS (
+                    FROM rivals WHERE is_tombstone OR NOT is_deleted
+                    QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY _offset DESC) = 1),
+                winners AS (
+                    FROM lasts QUALIFY NOT is_tombstone AND rank() OVER (
+                        PARTITION BY $KEY ORDER BY _timestamp DESC NULLS LAST, _kafka_partition DESC) = 1)
+                SELECT file, pos FROM rivals ANTI JOIN winners USING (file, pos) WHERE NOT is_deleted;
+            DROP TABLE rivals""";
+
+    private static final String COLLECT_POSITIONS = """
+            CREATE TABLE positions AS
+                SELECT DISTINCT * FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file;
+            SET preserve_insertion_order = true""";
+
+    /// For each file that loses rows, by its URL, a file with all its deleted positions.
+    public Map<String, NewFile> write(List<StoredFile> existing, List<StoredFile> added) {
+        List<StoredFile> files =
+                Stream.concat(added.stream(), existing.stream()).toList();
+        KeyCache cache = new KeyCache(workspace, cacheDirectory);
+        List<Path> keys = files.stream().map(cache::keys).toList();
+        String deleted = ParquetText.deleted(files, cache::deletes);
+        cache.deleteUnused();
+        Map<String, Database.LocalFile> written = new HashMap<>();
+        try (Database database = workspace.openDatabase()) {
+            database.execute(
+                    "CREATE VIEW keys AS SELECT file_index::INTEGER AS file, * FROM " + ParquetText.files(keys, ""));
+            database.execute("CREATE VIEW new_keys AS FROM " + ParquetText.files(keys.subList(0, added.size()), ""));
+            database.execute("CREATE VIEW deleted AS " + deleted);
+            database.execute("CREATE TABLE losers (file INTEGER, pos BIGINT)");
+            // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
+            for (String key : List.of("_key", "_raw_key")) {
+                if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
+                    database.execute(FIND_LOSERS.replace("$KEY", key));
+            }
+            database.execute(COLLECT_POSITIONS);
+            counts(database).forEach((index, count) -> {
+                String url = files.get(index).url();
+                Path path = workspace.newPath();
+                database.execute(
+                        "COPY (SELECT " + SqlNames.literal(url) + " AS file_path, pos FROM positions WHERE file = "
+                                + index + " ORDER BY pos) TO " + SqlNames.literal(path.toString())
+                                + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
+                                + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})");
+                written.put(url, new Database.LocalFile(path, count, Map.of()));
+            });
+        }
+        Map<String, NewFile> uploaded = new TreeMap<>();
+        written.forEach((url, file) -> uploaded.put(url, workspace.upload(file).orElseThrow()));
+        return uploaded;
+    }
+
+    private static Map<Integer, Long> counts(Database database) {
+        return database.query("SELECT file, count(*) FROM positions GROUP BY file", result -> {
+            Map<Integer, Long> counts = new HashMap<>();
+            while (result.next()) counts.put(result.getInt(1), result.getLong(2));
+            return counts;
+        });
+    }
+}

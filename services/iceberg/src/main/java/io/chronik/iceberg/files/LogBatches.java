@@ -1,0 +1,170 @@
+package io.chronik.iceberg.files;
+
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.LaterVersions;
+import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.call.Write;
+import io.chronik.iceberg.call.Written;
+import io.chronik.iceberg.state.Position;
+import io.chronik.protocol.Failure;
+import io.chronik.sql.table.scan.RecordTexts;
+import io.chronik.sql.table.scan.TopicSchemas;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// Fetches from some ranges in turns, until a file has enough. Each range is read from its start without a hole.
+final class LogBatches implements Batches {
+    private static final int FETCH_BYTES = 1 << 20;
+
+    private final TopicSource source;
+    private final Write write;
+    private final long maxBytes;
+    private final BooleanSupplier isLate;
+    private final AtomicLong decodedBytes = new AtomicLong();
+    private final Map<Integer, Position.Fingerprint> lasts = new ConcurrentHashMap<>();
+
+    // Guarded by this object's monitor.
+    private final Queue<Write.Part> unread;
+    private final Map<Integer, Long> ends = new HashMap<>();
+    private final List<Integer> truncated = new ArrayList<>();
+    private @Nullable String problem;
+
+    LogBatches(TopicSource source, Write write, long maxBytes, BooleanSupplier isLate) {
+        this.source = source;
+        this.write = write;
+        this.maxBytes = maxBytes;
+        this.isLate = isLate;
+        unread = new ArrayDeque<>(write.parts());
+    }
+
+    @Override
+    public synchronized @Nullable Batch next() {
+        while (!unread.isEmpty() && decodedBytes.get() < maxBytes && !isLate.getAsBoolean()) {
+            Write.Part part = unread.remove();
+            try {
+                if (!hasLast(part)) {
+                    truncated.add(part.range().partition());
+                    continue;
+                }
+                RecordCursor cursor = source.read(write.topic(), part.range(), FETCH_BYTES);
+                ends.put(cursor.partition(), cursor.nextOffset());
+                OffsetRange rest = part.range().from(cursor.nextOffset());
+                if (!rest.isEmpty()) unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));
+                return new Fetched(cursor);
+            } catch (Failure e) {
+                problem = e.getMessage();
+            }
+        }
+        return null;
+    }
+
+    private boolean hasLast(Write.Part part) {
+        if (part.last().isEmpty()) return true;
+        long offset = part.last().get().offset();
+        RecordCursor cursor =
+                source.read(write.topic(), new OffsetRange(part.range().partition(), offset, offset + 1), 1);
+        return cursor.next()
+                ? checksum(cursor, new CRC32C()) == part.last().get().crc32c()
+                : part.isCompacted();
+    }
+
+    private static int checksum(RecordCursor record, CRC32C crc) {
+        crc.reset();
+        if (record.keyLength() > 0) crc.update(record.array(), record.keyStart(), record.keyLength());
+        if (record.valueLength() > 0) crc.update(record.array(), record.valueStart(), record.valueLength());
+        return (int) crc.getValue() ^ Long.hashCode(record.timestampMs());
+    }
+
+    /// Call it when all batches have been read.
+    synchronized Written result(Optional<NewFile> file, boolean needsColumns, List<LaterVersions.Basis> bases) {
+        List<Write.Part> parts = new ArrayList<>();
+        for (Write.Part part : write.parts()) {
+            int partition = part.range().partition();
+            Long end = ends.get(partition);
+            if (end != null)
+                parts.add(new Write.Part(
+                        part.range().before(end), Optional.ofNullable(lasts.get(partition)), part.isCompacted()));
+        }
+        return new Written(file, parts, needsColumns, bases, Optional.ofNullable(problem), truncated);
+    }
+
+    synchronized void requireNoProblem() {
+        if (problem != null) throw new Failure(problem);
+    }
+
+    private final class Fetched implements Batch {
+        private final RecordCursor cursor;
+        private final CRC32C crc = new CRC32C();
+        private long lastOffset = -1;
+        private int lastChecksum;
+        private long bytes;
+
+        Fetched(RecordCursor cursor) {
+            this.cursor = cursor;
+        }
+
+        @Override
+        public boolean next() {
+            while (cursor.next()) {
+                lastOffset = cursor.offset();
+                lastChecksum = checksum(cursor, crc);
+                bytes += Long.BYTES + cursor.keyLength() + cursor.valueLength();
+                if (cursor.keyLength() >= 0 || !write.needsKeys()) return true;
+            }
+            decodedBytes.addAndGet(Math.max(bytes, cursor.sizeBytes()));
+            if (lastOffset >= 0)
+                lasts.merge(
+                        cursor.partition(),
+                        new Position.Fingerprint(lastOffset, lastChecksum),
+                        (one, other) -> one.offset() > other.offset() ? one : other);
+            return false;
+        }
+
+        @Override
+        public RecordCursor record() {
+            return cursor;
+        }
+
+        @Override
+        public int partition() {
+            return cursor.partition();
+        }
+
+        @Override
+        public long timestampMs() {
+            return cursor.timestampMs();
+        }
+
+        @Override
+        public long offset() {
+            return cursor.offset();
+        }
+
+        @Override
+        public byte @Nullable [] key(TopicSchemas schemas) {
+            return RecordTexts.key(cursor, schemas);
+        }
+
+        @Override
+        public byte @Nullable [] headers() {
+            return cursor.hasHeaders() ? RecordTexts.headers(cursor) : null;
+        }
+
+        @Override
+        public @Nullable String formerError() {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.chronik.iceberg.files;
+
+import io.chronik.admin.scan.TopicSource;
+import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.call.StoreCall;
+import io.chronik.iceberg.state.TableKeys;
+import io.chronik.protocol.Failure;
+import io.chronik.sql.copies.disk.Checksums;
+import io.chronik.sql.protocol.QueryLimits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/// What one job works with. Thread-safe.
+///
+/// @param directory for temporary files; it is deleted after the job
+public record Workspace(TableKeys keys, StoreCall.Store store, TopicSource source, QueryLimits limits, Path directory) {
+    public Path newPath() {
+        return directory.resolve(UUID.randomUUID().toString());
+    }
+
+    Database openDatabase() {
+        return new Database(limits, newPath());
+    }
+
+    /// Deletes the local file. Empty if it has no rows.
+    Optional<NewFile> upload(Database.LocalFile file) {
+        if (file.records() == 0) return Optional.empty();
+        int crc32c = crc32c(file.path());
+        NewFile uploaded = new NewFile(
+                keys.data(UUID.randomUUID(), crc32c), file.path().toFile().length(), file.records(), file.columns());
+        var _ = store.call(new StoreCall.Upload(uploaded.key(), file.path().toString(), uploaded.sizeBytes(), crc32c));
+        delete(file.path());
+        return Optional.of(uploaded);
+    }
+
+    Path download(StoredFile file) {
+        Path path = newPath();
+        var _ = store.call(new StoreCall.Download(keys.keyOf(file.url()), path.toString(), file.sizeBytes()));
+        if (TableKeys.crc32cOf(file.url())
+                .filter(expected -> expected != crc32c(path))
+                .isPresent())
+            throw new Failure(file.url() + " is damaged: its checksum is wrong; restore it from a copy of the store");
+        return path;
+    }
+
+    static int crc32c(Path file) {
+        try {
+            return Checksums.crc32c(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void delete(Path file) {
+        var _ = file.toFile().delete();
+    }
+}

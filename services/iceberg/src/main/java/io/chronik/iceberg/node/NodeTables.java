@@ -1,0 +1,158 @@
+package io.chronik.iceberg.node;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.api.ServiceCluster;
+import io.chronik.iceberg.catalog.StoreCatalog;
+import io.chronik.iceberg.commit.Committer;
+import io.chronik.iceberg.message.TableStatus;
+import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.TableState;
+import io.chronik.net.ClientRequest;
+import io.chronik.sql.copies.node.ClusterLeadership;
+import io.chronik.sql.process.EngineProcesses;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
+
+/// Runs a virtual thread for each table that this node commits. Thread-safe.
+public final class NodeTables implements AutoCloseable {
+    private static final long MAX_POLL_MS = 1_000;
+
+    private final ServiceCluster cluster;
+    private final BooleanSupplier isServing;
+    private final EngineProcesses processes;
+    private final NodeSurroundings node;
+    private final TableLogs leaders;
+    private final TableHolds holds;
+
+    /// By topic id. Changed under this object's monitor.
+    private final Map<Uuid, TableTask> tasks = new ConcurrentHashMap<>();
+
+    private volatile boolean isClosed;
+
+    public NodeTables(ServiceCluster cluster, BooleanSupplier isServing) {
+        this.cluster = cluster;
+        this.isServing = isServing;
+        processes = new EngineProcesses(
+                "iceberg", cluster.node().config(), cluster.node().guard());
+        node = new NodeSurroundings(cluster, processes);
+        leaders = new TableLogs(new ClusterLeadership(cluster, isServing), cluster.metadata()::image);
+        holds = new TableHolds(node, leaders);
+    }
+
+    /// Starts the tables that have come to this node. The others end by themselves.
+    public synchronized void onImage() {
+        for (Assignment assignment : Assignment.all(cluster.metadata().image())) {
+            Uuid id = assignment.topic().id();
+            if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
+            TableTask task = new TableTask(assignment, new Committer(node), leaders);
+            tasks.put(id, task);
+            Thread.ofVirtual()
+                    .name("chronik-iceberg")
+                    .start(() -> cluster.node().guard().run(() -> run(id, task)));
+        }
+    }
+
+    private void run(Uuid id, TableTask task) {
+        for (Optional<Assignment> own = renew(id); own.isPresent(); own = renew(id)) {
+            if (!isServing.getAsBoolean() || !task.poll(own.get()))
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(
+                        Math.clamp(own.get().settings().intervalMs() / 4, 10, MAX_POLL_MS)));
+        }
+        if (!isClosed) deleteUnusedKeys();
+    }
+
+    private synchronized Optional<Assignment> renew(Uuid id) {
+        Optional<Assignment> own = Assignment.of(cluster.metadata().image(), id)
+                .filter(each -> each.nodeId() == cluster.nodeId() && !isClosed);
+        if (own.isEmpty()) tasks.remove(id);
+        return own;
+    }
+
+    /// Deletes the cached keys of the tables that this node does not commit.
+    public void deleteUnusedKeys() {
+        for (String id : requireNonNullElse(
+                processes.directory().resolve("keys").toFile().list(), new String[0])) {
+            if (tasks.keySet().stream().noneMatch(own -> own.toString().equals(id))) deleteKeys(id);
+        }
+    }
+
+    void deleteKeys(String topicId) {
+        Utils.closeQuietly(
+                () -> Utils.delete(
+                        processes.directory().resolve("keys/" + topicId).toFile()),
+                "the cached keys of an Iceberg table");
+    }
+
+    Collection<TableTask> tasks() {
+        return tasks.values();
+    }
+
+    /// Commits what it can now, and returns whether the table then has all earlier records. It lacks those behind an
+    /// open transaction.
+    boolean catchUp(String table, TableState.Source source) {
+        var logs = leaders.allLogs(source.topicId());
+        taskOf(source).ifPresent(TableTask::runRoundNow);
+        Progress progress = node.catalog()
+                .head(table)
+                .flatMap(Head::version)
+                .map(version -> version.state().progress())
+                .orElse(Progress.NONE);
+        return logs.isPresent()
+                && logs.get().stream().allMatch(log -> progress.of(log).endOffset() >= log.highWatermark());
+    }
+
+    private Optional<TableTask> taskOf(TableState.Source source) {
+        return Optional.ofNullable(tasks.get(source.topicId()))
+                .filter(task -> task.committer()
+                        .version()
+                        .filter(version -> version.state().source().equals(source))
+                        .isPresent());
+    }
+
+    /// The one that writes this table, or a new one if this node does not.
+    Committer committerOf(TableState.Source source) {
+        return taskOf(source).map(TableTask::committer).orElseGet(() -> new Committer(node));
+    }
+
+    /// Empty if the node has no object store.
+    public Optional<StoreCatalog> catalog() {
+        return node.findCatalog();
+    }
+
+    public TableHolds holds() {
+        return holds;
+    }
+
+    public void respondToWrite(ClientRequest request) {
+        node.respondToWrite(request);
+    }
+
+    public List<String> findings() {
+        return tasks().stream()
+                .flatMap(task -> task.findings(node.clock().nowMs()))
+                .sorted()
+                .toList();
+    }
+
+    /// Passes each table that this node commits, with its number of failed rounds. Does not block.
+    public void forEachStatus(ObjLongConsumer<TableStatus> visitor) {
+        tasks().forEach(task -> visitor.accept(task.lastStatus(), task.failureCount()));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        processes.close();
+    }
+}

@@ -1,0 +1,144 @@
+package io.chronik.iceberg.node;
+
+import io.chronik.iceberg.message.IcebergTables;
+import io.chronik.iceberg.message.TableStatus;
+import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.TableSettings;
+import io.chronik.iceberg.state.TableState;
+import io.chronik.iceberg.state.TableVersion;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Describes a table to the operator. Pure.
+final class TableReports {
+    private TableReports() {}
+
+    /// Sorted by name.
+    ///
+    /// @param reported by the nodes that have responded
+    /// @param stored the catalog's heads, by table
+    static List<TableStatus> all(
+            List<Assignment> enabled, Map<Integer, IcebergTables> reported, Map<String, Head> stored) {
+        List<TableStatus> all = new ArrayList<>();
+        Map<String, Head> disabled = new HashMap<>(stored);
+        for (Assignment each : enabled) {
+            String table = each.settings().table();
+            String topic = each.topic().name();
+            Optional<Head> head = Optional.ofNullable(stored.get(table))
+                    .filter(found -> found.topic().equals(topic));
+            if (head.isPresent()) disabled.remove(table);
+            IcebergTables response = reported.get(each.nodeId());
+            all.add(Stream.ofNullable(response)
+                    .flatMap(tables -> tables.tables().stream())
+                    .filter(status ->
+                            status.table().equals(table) && status.topic().equals(topic))
+                    .findFirst()
+                    .orElseGet(() -> status(
+                            topic,
+                            each.settings(),
+                            head.flatMap(Head::version),
+                            response == null ? TableStatus.FAILING : TableStatus.STARTING,
+                            Optional.empty(),
+                            response == null
+                                    ? Optional.of(
+                                            "the node that commits it does not respond, or runs without Iceberg tables")
+                                    : Optional.empty())));
+        }
+        disabled.forEach((table, head) -> {
+            if (head.version().isPresent())
+                all.add(status(
+                        head.topic(),
+                        TableSettings.of(table, Map.of()),
+                        head.version(),
+                        TableStatus.DISABLED,
+                        Optional.empty(),
+                        Optional.empty()));
+        });
+        all.sort(Comparator.comparing(TableStatus::table).thenComparing(TableStatus::topic));
+        return all;
+    }
+
+    static TableStatus status(
+            String topic,
+            TableSettings settings,
+            Optional<TableVersion> version,
+            String state,
+            Optional<Long> lag,
+            Optional<String> problem) {
+        if (version.isEmpty())
+            return new TableStatus(
+                    settings.table(),
+                    topic,
+                    settings.mode(),
+                    state,
+                    Optional.empty(),
+                    0,
+                    0,
+                    0,
+                    0,
+                    lag,
+                    Optional.empty(),
+                    0,
+                    0,
+                    problem,
+                    List.of());
+        TableVersion table = version.get();
+        TableState known = table.state();
+        return new TableStatus(
+                settings.table(),
+                topic,
+                known.source().mode(),
+                state,
+                Optional.of(known.source().location()),
+                table.rows(),
+                table.files(),
+                table.bytes(),
+                table.snapshots(),
+                lag,
+                table.lastCommitMs(),
+                known.decoding().errorRecords(),
+                known.progress().missedOffsets(),
+                problem,
+                notes(table, settings));
+    }
+
+    private static List<String> notes(TableVersion table, TableSettings settings) {
+        List<String> notes = new ArrayList<>();
+        Decoding decoding = table.state().decoding();
+        if (table.state().progress().missedOffsets() > 0)
+            notes.add(missed(table.state().progress()));
+        if (decoding.columns().needsRewrite()) {
+            String effect = decoding.columns().isStale()
+                    ? "Older rows may have NULL where SQL has a default, a renamed field or an empty list."
+                    : "Values that need a wider type are NULL, with an _error.";
+            notes.add(effect
+                    + decoding.obstacle()
+                            .map(reason -> " The table is not rewritten, because " + reason + ".")
+                            .orElse(
+                                    table.bytes() > settings.maxRewriteBytes()
+                                            ? " To rewrite the table, raise " + TableSettings.MAX_REWRITE
+                                                    + " above its size."
+                                            : " A rewrite is pending."));
+        }
+        decoding.columns()
+                .frozen()
+                .forEach(index -> notes.add(
+                        "The column " + decoding.columns().stored().get(index).label()
+                                + " keeps its type, because a wider one would lose older values."));
+        return notes;
+    }
+
+    static String missed(Progress progress) {
+        return progress.missedOffsets()
+                + " offsets were deleted or compacted before the table had them, most recently at "
+                + Instant.ofEpochMilli(progress.missedMs()) + ".";
+    }
+}

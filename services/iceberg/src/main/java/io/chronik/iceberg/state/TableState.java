@@ -1,0 +1,55 @@
+package io.chronik.iceberg.state;
+
+import org.apache.kafka.common.Uuid;
+
+/// What a table records about itself, in a property that changes together with its snapshot.
+///
+/// @param commit counts Chronik's snapshots, each of which has its number in its summary
+/// @param records in the data files of that snapshot
+public record TableState(int format, Source source, long commit, long records, Progress progress, Decoding decoding) {
+    public static final int FORMAT = 1;
+
+    /// What a table is made from. It never changes.
+    ///
+    /// @param location the URL of its directory. A store has one owner, so that identifies the cluster.
+    public record Source(String topic, Uuid topicId, String mode, String location) {
+        public boolean isLatest() {
+            return mode.equals(TableSettings.LATEST);
+        }
+
+        /// @throws TableStopped unless `wanted` is this source
+        public void require(Source wanted) {
+            if (!location.equals(wanted.location))
+                throw new TableStopped("the table has its files in " + location
+                        + ", so it belongs to another cluster or its store was moved; set another "
+                        + TableSettings.NAME);
+            if (!topic.equals(wanted.topic))
+                throw new TableStopped("the table belongs to another topic; set another " + TableSettings.NAME);
+            if (!topicId.equals(wanted.topicId))
+                throw TableStopped.diverged(
+                        "the topic was created again or restored, and the table has the records of the earlier one (topic id "
+                                + topicId + ")");
+            if (!mode.equals(wanted.mode))
+                throw TableStopped.diverged(
+                        "the table was created with chronik.iceberg.mode=" + mode + ", which cannot change");
+        }
+    }
+
+    public static TableState empty(Source source) {
+        return new TableState(FORMAT, source, 0, 0, Progress.NONE, Decoding.NONE);
+    }
+
+    public TableState with(Progress newProgress, Decoding newDecoding) {
+        return new TableState(format, source, commit, records, newProgress, newDecoding);
+    }
+
+    public TableState afterSnapshot(long newRecords) {
+        return new TableState(format, source, commit + 1, newRecords, progress, decoding);
+    }
+
+    /// @throws TableStopped if a later release has written it
+    public void requireKnownFormat() {
+        if (format != FORMAT)
+            throw new TableStopped("the table's state has the format " + format + ", which needs a later release");
+    }
+}

@@ -1,0 +1,26 @@
+package io.chronik.iceberg.state;
+
+/// Going on would lose or double rows, so an operator must act. The message is a clause with the cause and the remedy.
+public final class TableStopped extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public TableStopped(String message) {
+        super(message);
+    }
+
+    public static TableStopped missing(String url) {
+        return diverged("the table's file " + url + " is missing, and it cannot go on unless that is restored");
+    }
+
+    /// For a drop that could destroy another table.
+    public static TableStopped mayBeInUse(String cause) {
+        return new TableStopped(
+                cause + ", so its files may still be in use; if they are not, repeat the drop with --force");
+    }
+
+    /// For a table that no longer follows from its topic.
+    public static TableStopped diverged(String cause) {
+        return new TableStopped(cause + "; set " + TableSettings.NAME
+                + " to start another table, or delete this one with chronik iceberg drop");
+    }
+}

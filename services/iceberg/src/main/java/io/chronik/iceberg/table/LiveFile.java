@@ -1,0 +1,60 @@
+package io.chronik.iceberg.table;
+
+import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.files.StoredFile;
+import io.chronik.iceberg.state.TableKeys;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.util.ContentFileUtil;
+import org.jspecify.annotations.Nullable;
+
+/// A data file of the current snapshot, with its position deletes.
+record LiveFile(DataFile data, List<DeleteFile> deletes) {
+    StoredFile stored() {
+        return new StoredFile(
+                data.location(),
+                data.fileSizeInBytes(),
+                deletes.stream()
+                        .map(file -> new StoredFile(file.location(), file.fileSizeInBytes(), List.of()))
+                        .toList());
+    }
+
+    /// Those that apply to no other data file.
+    List<DeleteFile> ownDeletes() {
+        return deletes.stream().filter(ContentFileUtil::isFileScoped).toList();
+    }
+
+    long deletedRecords() {
+        return ownDeletes().stream().mapToLong(DeleteFile::recordCount).sum();
+    }
+
+    boolean isForeign() {
+        return TableKeys.termOf(data.location()).isEmpty();
+    }
+
+    boolean isKnownToStartBefore(long timeMs) {
+        return boundMs(data.lowerBounds()).filter(firstMs -> firstMs < timeMs).isPresent();
+    }
+
+    boolean isKnownToStartAt(long timeMs) {
+        return boundMs(data.lowerBounds()).filter(firstMs -> firstMs >= timeMs).isPresent();
+    }
+
+    boolean isWhollyBefore(long timeMs) {
+        return boundMs(data.upperBounds()).filter(lastMs -> lastMs < timeMs).isPresent()
+                && data.nullValueCounts() != null
+                && data.nullValueCounts().getOrDefault(Columns.TIMESTAMP_ID, 1L) == 0;
+    }
+
+    private static Optional<Long> boundMs(@Nullable Map<Integer, ByteBuffer> bounds) {
+        return Optional.ofNullable(bounds)
+                .map(all -> all.get(Columns.TIMESTAMP_ID))
+                .map(bytes -> Math.floorDiv(Conversions.<Long>fromByteBuffer(Types.LongType.get(), bytes), 1_000L));
+    }
+}

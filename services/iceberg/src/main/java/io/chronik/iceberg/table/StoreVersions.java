@@ -1,0 +1,46 @@
+package io.chronik.iceberg.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.iceberg.state.TableKeys;
+import io.chronik.iceberg.state.TableVersion;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
+
+/// Metadata files for the built-in catalog. The node decides which of them is current.
+record StoreVersions(TableKeys keys, StoreFiles files, Optional<TableVersion> known) implements Versions {
+    @Override
+    public Optional<TableMetadata> load() {
+        return known.map(version -> TableMetadataParser.read(files, version.metadataLocation()));
+    }
+
+    @Override
+    public TableMetadata create(Schema schema, String location, Map<String, String> properties) {
+        return write(TableMetadata.newTableMetadata(schema, PartitionSpec.unpartitioned(), location, properties));
+    }
+
+    @Override
+    public TableMetadata commit(TableMetadata base, TableMetadata changed) {
+        return write(changed);
+    }
+
+    private TableMetadata write(TableMetadata metadata) {
+        String url = keys.urlOf(keys.metadata(String.format(
+                Locale.ROOT, "%010d-%s.metadata.json", metadata.lastSequenceNumber(), UUID.randomUUID())));
+        String json = TableMetadataParser.toJson(metadata);
+        files.upload(url, json.getBytes(UTF_8));
+        return TableMetadataParser.fromJson(url, json);
+    }
+
+    @Override
+    public void drop() {}
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,66 @@
+package io.chronik.iceberg;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.iceberg.state.TableStopped;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LatestRowsTest {
+    private final Path directory;
+    private final TestTable t;
+
+    LatestRowsTest(@TempDir Path directory) {
+        this.directory = directory;
+        t = new TestTable(directory);
+        t.settings.put("chronik.iceberg.mode", "latest");
+    }
+
+    @Test
+    void theTableFollowsUpdatesAndDeletesThroughMergesAndADamagedCache() throws IOException {
+        Random random = new Random(1);
+        Map<String, String> model = new HashMap<>();
+        for (int n = 1; n <= 120; n++) {
+            String key = "k" + random.nextInt(15);
+            boolean deletes = random.nextInt(4) == 0;
+            t.topics.append("t", random.nextInt(2), n, key, deletes ? null : "{\"n\":" + n + "}");
+            if (deletes) model.remove(key);
+            else model.put(key, key + "|" + n);
+            if (n % 10 != 0) continue;
+            t.commit("{'n':0}");
+            assertThat(t.rows("_key, n")).containsExactlyInAnyOrderElementsOf(model.values());
+            assertThat(t.version().rows()).isEqualTo(model.size());
+            try (Stream<Path> cached = Files.list(directory.resolve("keys/" + t.topic.id()))) {
+                Files.writeString(cached.findFirst().orElseThrow(), "damaged");
+            }
+        }
+        assertThat(t.version().files()).isLessThan(16);
+    }
+
+    @Test
+    void aTombstoneBeatsAnOlderRecordThatABacklogBringsLater() {
+        for (int i = 0; i < 9; i++) t.topics.append("t", 0, i, "other", "{}");
+        t.topics.append("t", 0, 10, "moved", "{}");
+        t.topics.append("t", 1, 11, "moved", null);
+        t.maxOffsets = 1;
+        for (int i = 0; i < 10; i++) t.round();
+        assertThat(t.rows("_key, _offset")).containsExactly("other|8");
+    }
+
+    @Test
+    void compactionThatOvertakesTheTableStopsIt() {
+        t.round();
+        t.cleanEndOffset = 1;
+        assertThatThrownBy(() -> t.commit("{}"))
+                .isInstanceOf(TableStopped.class)
+                .hasMessageContaining("may lack updates and deletes");
+    }
+}

@@ -1,0 +1,205 @@
+package io.chronik.iceberg;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.iceberg.columns.Field;
+import io.chronik.iceberg.state.TableSettings;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TableColumnsTest {
+    private final TestTable t;
+
+    TableColumnsTest(@TempDir Path directory) {
+        t = new TestTable(directory);
+    }
+
+    @Test
+    void wideSparseAndHugeValuesNeedLittleMemory(@TempDir Path directory) {
+        IntFunction<String> fields = count ->
+                IntStream.range(0, count).mapToObj(i -> "'f" + i + "':'a'").collect(Collectors.joining(",", "{", "}"));
+        t.commit("{'l':[" + fields.apply(190) + "]}");
+        t.commit(Collections.nCopies(1_000, "{'l':[" + "{'f1':'a'},".repeat(99) + "null]}")
+                .toArray(String[]::new));
+        t.commit("{'n':[" + "1,".repeat(3_000_000) + "1]}");
+        assertThat(t.version().rows()).isEqualTo(1_002);
+        assertThat(t.version().state().decoding().errorRecords()).isOne();
+
+        TestTable wide = new TestTable(directory);
+        wide.commit(IntStream.range(0, 3_000)
+                .mapToObj(i -> fields.apply(i == 0 ? 1_000 : 30))
+                .toArray(String[]::new));
+        assertThat(wide.version().rows()).isEqualTo(3_000);
+    }
+
+    @Test
+    void oneLongFractionLeavesRoomForLargeNumbers() {
+        for (String n : List.of("0.5", "0.1234567890123456789012345678901234567", "100")) t.commit("{'n':" + n + "}");
+        assertThat(t.rows("n, _error IS NULL")).containsExactly("0.5|true", "-|false", "100.0|true");
+    }
+
+    @Test
+    void onlyNamesThatClashChangeAndTheFilesHaveThemToo() {
+        t.commit("{'s':{'a.b':1,'a':{'c':2},'app':'x','app.io/name':'y'},'_pos':5}");
+        for (int i = 0; i < 8; i++) t.commit("{'s':{'a':{'b':3}}}");
+        assertThat(t.type("s.a.b_1")).isEqualTo("long");
+        assertThat(t.rows("s['a.b'], s.a.c, s.a.b_1, s['app.io/name'], _pos_1")).startsWith("1|2|-|y|5", "-|-|3|-|-");
+    }
+
+    @Test
+    void numbersWidenWithTheirOldRowsAndTextAmongThemIsKeptRaw() {
+        t.commit("{'n':9007199254740993,'l':[],'u':null}");
+        t.commit("{'n':'many'}");
+        t.commit("{'n':1.25,'l':[{'x':1}],'u':true}");
+        assertThat(t.type("n")).isEqualTo("decimal(38, 2)");
+        assertThat(t.rows("n, l, u, _error"))
+                .containsExactly(
+                        "9007199254740993.00|[]|-|-",
+                        "-|-|-|A value does not fit the type of the column n.",
+                        "1.25|[{'x': 1}]|true|-");
+        assertThat(t.rows("_value")).contains("{\"n\":\"many\"}");
+        assertThat(t.version().state().decoding().errorRecords()).isOne();
+    }
+
+    @Test
+    void aTypeThatWouldLoseOldValuesIsNotTaken() {
+        t.commit("{'n':1e300,'m':1}");
+        t.commit("{'n':9007199254740993,'m':0.5}");
+        assertThat(t.rows("n, m, _error IS NULL")).containsExactly("1e+300|1.0|true", "-|0.5|false");
+        assertThat(t.version().state().decoding().columns().needsRewrite()).isFalse();
+    }
+
+    @Test
+    void aLargeTableIsRepairedOnceTheLimitAllowsIt() {
+        t.settings.put(TableSettings.MAX_REWRITE, "0");
+        t.commit("{'n':1}");
+        t.commit("{'n':1.5,'added':'x'}");
+        assertThat(t.rows("n, added, _error IS NULL")).containsExactly("1|-|true", "-|x|false");
+        t.settings.clear();
+        t.round();
+        assertThat(t.rows("n, added, _error IS NULL")).containsExactly("1.0|-|true", "1.5|x|true");
+    }
+
+    @Test
+    void oddRecordsSurviveARewrite() {
+        t.topics.append("t", 0, new SimpleRecord(Long.MAX_VALUE, new byte[] {-1}, new byte[] {-2, 0}, new Header[] {
+            new RecordHeader("h", null)
+        }));
+        t.topics.append("t", 0, -1, "", null);
+        t.commit(" {'n':1}", "", "5");
+        String fixed = "epoch_ms(_timestamp), _key, _value, hex(_raw), _headers, left(_error, 53)";
+        List<String> before = t.rows(fixed);
+        t.commit("{'n':1.5}");
+        assertThat(t.rows(fixed).subList(0, 5))
+                .isEqualTo(before)
+                .startsWith(
+                        "-|\\xFF|\\xFE\\x00|FE00|{h=NULL}|The timestamp is out of range: 9223372036854775807 ms",
+                        "-||-|-|{}|-");
+        assertThat(t.type("n")).isEqualTo("double");
+    }
+
+    @Test
+    void tenThousandFieldsLeaveRoomForOrdinaryOnes() {
+        t.commit(IntStream.range(0, 10_000).mapToObj(i -> "'f" + i + "':1").collect(Collectors.joining(",", "{", "}")));
+        t.commit("{'id':7}");
+        assertThat(t.rows("f0, id, _value->>'f9999', _error"))
+                .containsExactly("1|-|1|The value has fields that are not columns.", "-|7|-|-");
+    }
+
+    @Test
+    void filtersSkipOnlyFilesWithoutAMatch() {
+        t.commit("{'n':-5,'d':'1960-01-01','at':'1969-12-31T23:59:59.5Z','s':'a','x':-0.12345678901234567890123}");
+        t.commit("{'n':5,'d':'2020-01-01','at':'2020-01-01T00:00:00Z','s':'b','x':1}");
+        Map.of("n", -5, "d", "1960-01-01", "at", "1969-12-31T23:59:59.5Z", "s", "a", "x", "-0.12345678901234567890123")
+                .forEach((column, value) -> assertThat(
+                                t.rows(t.table().newScan().filter(Expressions.equal(column, value)), "n"))
+                        .as(column)
+                        .containsExactly("-5"));
+    }
+
+    @Test
+    void noJsonStopsATableOrLosesAValueWithoutAnError(@TempDir Path directory) {
+        for (int seed = 0; seed < 2 * Integer.getInteger("test.scale", 1); seed++) {
+            Random random = new Random(seed);
+            TestTable table = new TestTable(directory);
+            if (seed % 2 == 1) table.settings.put(TableSettings.MAX_REWRITE, "0");
+            List<String> values =
+                    Stream.generate(() -> object(random, 3)).limit(17).toList();
+            values.forEach(table::commit);
+            table.settings.clear();
+            table.commit("{'n':1}");
+            // Leaves one file, because this reader matches columns by name.
+            table.commit("{'last':1}");
+            table.commit("{'last':0.5}");
+            assertThat(table.type("last")).as("seed %d", seed).isEqualTo("double");
+            assertThat(table.rows("_value").subList(0, 17)).isEqualTo(values);
+            assertThat(table.rows("_error IS NOT NULL OR (n IS NULL) = ((_value->>'n') IS NULL)"))
+                    .as("seed %d", seed)
+                    .containsOnly("true");
+        }
+    }
+
+    private static String object(Random random, int depth) {
+        List<String> names = List.of(
+                "n",
+                "n",
+                "n",
+                "n",
+                "a",
+                "a",
+                "a",
+                "b",
+                "b",
+                "A",
+                "a.b",
+                "a.element",
+                "",
+                "é \\\"\\u0027",
+                "_pos",
+                "_key",
+                "c11",
+                "file_index",
+                "key",
+                Field.ID_NAME);
+        return random.ints(random.nextInt(4), 0, names.size()).mapToObj(names::get).distinct().toList().stream()
+                .map(name -> "\"" + name + "\":" + value(random, depth - 1))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static String value(Random random, int depth) {
+        List<String> scalars = List.of(
+                "null",
+                "null",
+                "[]",
+                "{}",
+                "1",
+                "-0.5",
+                "1e300",
+                "9007199254740993",
+                "true",
+                "\"x\"",
+                "\"7\"",
+                "\"0000-01-01\"",
+                "\"2020-01-01T00:00:00\"",
+                "\"2020-01-01T00:00:00.123456789Z\"",
+                "\"infinity\"");
+        return switch (depth == 0 ? 0 : random.nextInt(4)) {
+            case 0, 1 -> scalars.get(random.nextInt(scalars.size()));
+            case 2 -> "[" + value(random, depth - 1) + "]";
+            default -> object(random, depth);
+        };
+    }
+}

@@ -1,0 +1,230 @@
+package io.chronik.iceberg;
+
+import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
+import io.chronik.iceberg.call.ChildCall;
+import io.chronik.iceberg.call.Job;
+import io.chronik.iceberg.call.Write;
+import io.chronik.iceberg.call.Written;
+import io.chronik.iceberg.catalog.NodeStore;
+import io.chronik.iceberg.catalog.StoreCatalog;
+import io.chronik.iceberg.child.JobRunner;
+import io.chronik.iceberg.commit.Committer;
+import io.chronik.iceberg.commit.Surroundings;
+import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.TableSettings;
+import io.chronik.iceberg.state.TableVersion;
+import io.chronik.objectstore.MemoryStore;
+import io.chronik.replication.WallClock;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.protocol.QueryLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.ContentFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.StaticTableOperations;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableScan;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.io.FileIO;
+import org.jspecify.annotations.Nullable;
+
+/// The topic `t` with two partitions, its table in a store in memory, and a reader that shares no code with the writer.
+final class TestTable implements Surroundings, AutoCloseable {
+    static final String URL = "s3://bucket/cluster";
+
+    final MemoryTopics topics = new MemoryTopics();
+    final MemoryStore store = new MemoryStore(URL);
+    final Map<String, String> settings = new HashMap<>();
+    final Committer committer = new Committer(this);
+    SourceTopic topic = topics.create("t", 2);
+    List<LeaderLog.EpochStart> epochs = List.of(new LeaderLog.EpochStart(0, 0));
+    long cleanEndOffset = -1;
+    long retentionAheadMs;
+
+    /// How many offsets of a partition one file takes.
+    long maxOffsets = 1_000_000;
+
+    private final Path directory;
+    private final FileIO files = new MemoryFiles(store);
+    private @Nullable TestCatalog external;
+
+    TestTable(Path directory) {
+        this.directory = directory;
+    }
+
+    TestCatalog useExternalCatalog() throws IOException {
+        external = new TestCatalog(files);
+        return external;
+    }
+
+    /// Appends JSON with single quotes to partition 0, and commits it.
+    void commit(String... values) {
+        for (String value : values) topics.append("t", 0, 1_000, null, value.replace('\'', '"'));
+        round();
+    }
+
+    void round() {
+        round(committer);
+    }
+
+    void round(Committer by) {
+        by.round(
+                topic,
+                TableSettings.of("t", settings),
+                () -> topics.ranges(topic, topic.partitions()).stream()
+                        .collect(Collectors.toMap(
+                                OffsetRange::partition,
+                                range -> new LeaderLog(
+                                        range.partition(),
+                                        0,
+                                        range.start(),
+                                        range.end(),
+                                        range.end(),
+                                        0,
+                                        cleanEndOffset,
+                                        epochs))));
+    }
+
+    TableVersion version() {
+        return catalog().head("t").flatMap(Head::version).orElseThrow();
+    }
+
+    Table table() {
+        return new BaseTable(
+                external != null
+                        ? external
+                        : new StaticTableOperations(version().metadataLocation(), files),
+                "t",
+                _ -> {});
+    }
+
+    String type(String column) {
+        return String.valueOf(table().schema().findType(column));
+    }
+
+    List<String> objects(String part) {
+        return store.objects().keySet().stream()
+                .filter(key -> key.contains(part))
+                .toList();
+    }
+
+    List<String> rows(String columns) {
+        return rows(table().newScan(), columns);
+    }
+
+    /// The rows of the scan's files in the order of the log, with `|` between the values.
+    List<String> rows(TableScan scan, String columns) {
+        StringJoiner union = new StringJoiner(" UNION ALL BY NAME ");
+        try (CloseableIterable<FileScanTask> tasks = scan.planFiles()) {
+            for (FileScanTask task : tasks) {
+                StringBuilder select = new StringBuilder("SELECT * FROM " + local(task.file()) + " WHERE true");
+                for (DeleteFile deletes : task.deletes())
+                    select.append(" AND file_row_number NOT IN (SELECT pos FROM " + local(deletes)
+                            + " WHERE file_path = '" + task.file().location() + "')");
+                union.add(select);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<String> rows = new ArrayList<>();
+        if (union.length() == 0) return rows;
+        try (var connection = DriverManager.getConnection("jdbc:duckdb:");
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(
+                        "SELECT concat_ws('|', *COLUMNS(*)) FROM (SELECT coalesce(COLUMNS(*)::VARCHAR, '-') FROM (SELECT "
+                                + columns + " FROM (" + union + ") ORDER BY _kafka_partition, _offset))")) {
+            while (result.next()) rows.add(result.getString(1));
+            return rows;
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private String local(ContentFile<?> file) throws IOException {
+        try (InputStream in = files.newInputFile(file.location()).newStream()) {
+            return "'" + Files.write(directory.resolve(UUID.randomUUID() + ".parquet"), in.readAllBytes()) + "'";
+        }
+    }
+
+    @Override
+    public StoreCatalog catalog() {
+        return new StoreCatalog(new NodeStore(() -> Optional.of(store)));
+    }
+
+    @Override
+    public Optional<Job.ExternalCatalog> externalCatalog() {
+        return Optional.ofNullable(external)
+                .map(server -> new Job.ExternalCatalog(
+                        "chronik",
+                        Map.of(
+                                "uri",
+                                server.url(),
+                                "token",
+                                "secret",
+                                "oauth2-server-uri",
+                                server.url(),
+                                "rest.auth.type",
+                                "oauth2")));
+    }
+
+    @Override
+    public WallClock clock() {
+        return new WallClock() {
+            @Override
+            public long nowMs() {
+                return System.currentTimeMillis();
+            }
+
+            @Override
+            public long retentionNowMs() {
+                return nowMs() + retentionAheadMs;
+            }
+        };
+    }
+
+    @Override
+    public ChildCall.Reply run(Job job) {
+        return new JobRunner(
+                        directory,
+                        topics,
+                        new QueryLimits(2, 200 << 20, 1 << 30),
+                        catalog().store())
+                .run(job);
+    }
+
+    /// Each partition has its own leader.
+    @Override
+    public List<Written> write(Write write) {
+        return write.parts().stream()
+                .map(part -> new Write.Part(
+                        part.range().before(part.range().start() + maxOffsets), part.last(), part.isCompacted()))
+                .map(part -> new Write(write.keys(), write.topic(), List.of(part), write.columns(), write.needsKeys()))
+                .map(own -> ((ChildCall.FileWritten) run(new Job.WriteFile(own))).written())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        if (external != null) external.close();
+    }
+}

@@ -1,0 +1,49 @@
+package io.chronik.postgres.wire;
+
+/// The error codes that the port sends. Drivers choose the class of an exception by them.
+public enum SqlState {
+    WARNING("01000"),
+    PROTOCOL_VIOLATION("08P01"),
+    FEATURE_NOT_SUPPORTED("0A000"),
+    DATA_EXCEPTION("22000"),
+    INVALID_ENCODING("22021"),
+    INVALID_PARAMETER_VALUE("22023"),
+    INVALID_TEXT("22P02"),
+    INVALID_BINARY("22P03"),
+    NO_ACTIVE_TRANSACTION("25P01"),
+    FAILED_TRANSACTION("25P02"),
+    READ_ONLY("25006"),
+    UNKNOWN_STATEMENT("26000"),
+    INVALID_AUTHORIZATION("28000"),
+    INVALID_PASSWORD("28P01"),
+    UNKNOWN_CURSOR("34000"),
+    UNKNOWN_SAVEPOINT("3B001"),
+    INVALID_QUERY("42000"),
+    INSUFFICIENT_PRIVILEGE("42501"),
+    SYNTAX_ERROR("42601"),
+    UNDEFINED_COLUMN("42703"),
+    UNDEFINED_OBJECT("42704"),
+    UNDEFINED_FUNCTION("42883"),
+    UNDEFINED_TABLE("42P01"),
+    DUPLICATE_CURSOR("42P03"),
+    DUPLICATE_STATEMENT("42P05"),
+    INSUFFICIENT_RESOURCES("53000"),
+    OUT_OF_MEMORY("53200"),
+    TOO_MANY_CONNECTIONS("53300"),
+    LIMIT_EXCEEDED("54000"),
+    CANNOT_CHANGE_SETTING("55P02"),
+    QUERY_CANCELED("57014"),
+    IDLE_TIMEOUT("57P05"),
+    IO_ERROR("58030"),
+    INTERNAL_ERROR("XX000");
+
+    private final String code;
+
+    SqlState(String code) {
+        this.code = code;
+    }
+
+    public String code() {
+        return code;
+    }
+}

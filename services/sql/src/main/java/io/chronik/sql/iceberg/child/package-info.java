@@ -1,5 +1,0 @@
-/// The process that runs DuckDB and Iceberg's library for a node's tables.
-@NullMarked
-package io.chronik.sql.iceberg.child;
-
-import org.jspecify.annotations.NullMarked;

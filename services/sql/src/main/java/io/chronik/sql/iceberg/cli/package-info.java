@@ -1,5 +1,0 @@
-/// `chronik iceberg`, a client of the requests in `message`. Start reading at [IcebergCommand].
-@NullMarked
-package io.chronik.sql.iceberg.cli;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The typed columns of a table, and how records change them. No I/O. Start at [Columns].
-@NullMarked
-package io.chronik.sql.iceberg.columns;
-
-import org.jspecify.annotations.NullMarked;

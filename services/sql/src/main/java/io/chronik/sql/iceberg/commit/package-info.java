@@ -1,5 +1,0 @@
-/// What the node that commits a table does in one round. Start at [Committer].
-@NullMarked
-package io.chronik.sql.iceberg.commit;
-
-import org.jspecify.annotations.NullMarked;

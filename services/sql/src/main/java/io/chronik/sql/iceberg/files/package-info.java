@@ -1,5 +1,0 @@
-/// Writes and reads a table's Parquet files with DuckDB, in the child. Start at [FileWriter].
-@NullMarked
-package io.chronik.sql.iceberg.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Rewrites PostgreSQL's expressions so that the engine gives PostgreSQL's results. No I/O. Start with
-/// [io.chronik.sql.postgres.dialect.Dialect].
-@NullMarked
-package io.chronik.sql.postgres.dialect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/// The read-only PostgreSQL port (`docs/design/queries.md`). This package accepts connections and
-/// authenticates their clients; start at [io.chronik.sql.postgres.PostgresPort]. No class of it is loaded
-/// while the port is off.
-@NullMarked
-package io.chronik.sql.postgres;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Converts between the engine's types and text, and PostgreSQL's types with their text and binary formats.
-@NullMarked
-package io.chronik.sql.postgres.types;
-
-import org.jspecify.annotations.NullMarked;

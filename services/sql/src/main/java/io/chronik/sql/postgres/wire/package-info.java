@@ -1,5 +1,0 @@
-/// The messages of PostgreSQL's frontend/backend protocol 3.0, and its errors. Nothing here knows about queries.
-@NullMarked
-package io.chronik.sql.postgres.wire;
-
-import org.jspecify.annotations.NullMarked;
