@@ -17,6 +17,7 @@
   <modules>
     <!-- First: it takes long, and needs none of the others. -->
     <module>.ci/lint</module>
+    <module>testing/harness</module>
     <module>core/base</module>
     <module>core/log</module>
     <module>core/replication</module>
@@ -91,8 +92,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- Most tests are over before the optimizing compiler (level 4) has paid for itself. -->
     <test.compiler.level>1</test.compiler.level>
-    <test.jvm.args>-XX:+EnableDynamicAgentLoading -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=7 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.args>
-    <test.reports>${project.build.directory}/surefire-reports</test.reports>
+    <test.jvm.args/>
     <excludedGroups>nightly</excludedGroups>
   </properties>
 
@@ -307,8 +307,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.args}</argLine>
-            <reportsDirectory>${test.reports}</reportsDirectory>
+            <argLine>@../../.ci/test-jvm.args -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -397,14 +396,26 @@
         </plugins>
       </build>
     </profile>
-    <!-- For ./check, which runs tests side by side on one build: nothing is compiled or copied again. -->
+    <!-- Every module with tests. ./check launches them without Maven, on the class path that this writes. -->
     <profile>
-      <id>built</id>
-      <properties><enforcer.skip>true</enforcer.skip></properties>
+      <id>tests</id>
+      <activation><file><exists>src/test/java</exists></file></activation>
+      <dependencies>
+        <dependency><groupId>io.chronik</groupId><artifactId>chronik-harness</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+      </dependencies>
       <build>
         <plugins>
-          <plugin><artifactId>maven-compiler-plugin</artifactId><configuration><skipMain>true</skipMain><skip>true</skip></configuration></plugin>
-          <plugin><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration><outputFile>${project.build.directory}/test.classpath</outputFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>

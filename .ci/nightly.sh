@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Sourced by ./check: the stages of --nightly, which CONTRIBUTING.md describes. They run one after the other.
-# shellcheck disable=SC2154 # $program is from build.sh.
+# shellcheck disable=SC2154 # The variables are from check, build.sh and suites.sh.
 nightly_stages=(ecosystem upgrade simulations fuzz queries node fault crash cluster chaos memory requests limits overload
   semantic-search console packages bench speed)
 scale=1
@@ -8,14 +8,15 @@ scale=1
 nightly_stage() {
   case $1 in
     ecosystem) testing/integration-tests/run.sh ecosystem ;;
-    upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 ;;
+    upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 &&
+      one_test testing/integration-tests/upgrade.sh e0a2483 ;;
     # Fewer seeds than the minimum would not reach all cases, which the tests check.
-    simulations) simulations -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
+    simulations) simulations "$planned" -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
     fuzz)
-      fuzz "$(all_modules | grep -vxE 'simulator|metadata|sql|search')" 100 && fuzz 'metadata sql search' 25
+      grep -vE '^(testing/simulator|core/metadata|services/(sql|iceberg|postgres|search)) ' "$planned" | fuzz 100 &&
+        grep -E '^(core/metadata|services/(sql|iceberg|postgres|search)) ' "$planned" | fuzz 25
       ;;
-    queries) unit_tests sql -Dgroups=nightly -DexcludedGroups= -Dtest.nodes=1 &&
-      unit_tests "$(all_modules | grep -vx integration-tests)" -Dgroups=nightly -DexcludedGroups= ;;
+    queries) grep '^services/sql ' "$planned" | nightly_tests -Dtest.nodes=1 && grep -v '^testing/integration-tests ' "$planned" | nightly_tests ;;
     node) soak node tools files ;;
     fault | crash | cluster | chaos) soak "$1" ;;
     memory) IT_OPTS="-Dtest.scale=$(scaled 2) ${IT_OPTS:-}" soak nightly ;;
@@ -35,9 +36,14 @@ scaled() {
   awk "BEGIN { n = int($1 * $scale + 0.5); printf \"%.0f\", (n < ${2:-1} ? ${2:-1} : n) }"
 }
 
-# fuzz MODULES TIMES
+# fuzz TIMES: reads a plan.
 fuzz() {
-  unit_tests "$1" -Dtest.scale="$(scaled "$2")" -Dtest.compiler.level=4 -Djunit.jupiter.execution.timeout.mode=disabled
+  .ci/test "$unit_tags | simulation" -Dtest.scale="$(scaled "$1")" -XX:TieredStopAtLevel=4 -Djunit.jupiter.execution.timeout.mode=disabled
+}
+
+# nightly_tests [JVM-OPTION...]: reads a plan.
+nightly_tests() {
+  with_tag nightly | .ci/test nightly -Djunit.jupiter.execution.timeout.default=12h "$@"
 }
 
 soak() {
@@ -77,7 +83,9 @@ read_nightly_options() {
 check_nightly() {
   local stage
   start setup .ci/setup --nightly "${nightly_stages[@]}"
-  is_built || { run build build && run program build_program; } || return
+  is_built || run build build || return
+  is_program_built || run program build_program || return
   await setup || return
+  all_tests >"$planned"
   for stage in "${nightly_stages[@]}"; do run "$stage" nightly_stage "$stage"; done
 }

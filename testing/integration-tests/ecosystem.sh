@@ -18,23 +18,23 @@ words=io.chronik.it.streams.WordCountTest
 tests=()
 for name in "$@"; do
   case $name in
-    confluent-kafka) tests+=("--select-method=$clients#librdkafkaTransformsOnce") ;;
-    kafkajs) tests+=("--select-method=$clients#kafkajsTransformsOnce") ;;
-    franz-go) tests+=("--select-method=$clients#franzGoTransformsOnce") ;;
-    streams) tests+=("--select-method=$words#eachWordIsCountedOnceInAClassicGroup") ;;
+    confluent-kafka) tests+=("$clients#librdkafkaTransformsOnce") ;;
+    kafkajs) tests+=("$clients#kafkajsTransformsOnce") ;;
+    franz-go) tests+=("$clients#franzGoTransformsOnce") ;;
+    streams) tests+=("$words#eachWordIsCountedOnceInAClassicGroup") ;;
     streams-groups)
-      tests+=("--select-method=$words#eachWordIsCountedOnceInAStreamsGroupWhoseDescriptionSurvives")
-      tests+=(--select-class=io.chronik.it.tools.StreamsToolsTest)
+      tests+=("$words#eachWordIsCountedOnceInAStreamsGroupWhoseDescriptionSurvives")
+      tests+=(io.chronik.it.tools.StreamsToolsTest)
       ;;
-    connect) tests+=(--select-class=io.chronik.it.connect.ConnectTest) ;;
-    mirrormaker) tests+=(--select-class=io.chronik.it.connect.MirrorMakerTest) ;;
-    migration) tests+=(--select-class=io.chronik.it.link.MigrationUnderLoadTest) ;;
-    debezium) tests+=(--select-class=io.chronik.it.sql.DebeziumTest) ;;
-    public-data) tests+=(--select-class=io.chronik.it.sql.PublicDataTest) ;;
-    spark) tests+=(--select-class=io.chronik.it.iceberg.SparkTest) ;;
-    spring) tests+=(--select-class=io.chronik.it.spring.LedgerTest) ;;
-    share-consumers) tests+=(--select-class=io.chronik.it.files.ClientQueuesTest) ;;
-    share-tools) tests+=(--select-class=io.chronik.it.tools.ShareToolsTest) ;;
+    connect) tests+=(io.chronik.it.connect.ConnectTest) ;;
+    mirrormaker) tests+=(io.chronik.it.connect.MirrorMakerTest) ;;
+    migration) tests+=(io.chronik.it.link.MigrationUnderLoadTest) ;;
+    debezium) tests+=(io.chronik.it.sql.DebeziumTest) ;;
+    public-data) tests+=(io.chronik.it.sql.PublicDataTest) ;;
+    spark) tests+=(io.chronik.it.iceberg.SparkTest) ;;
+    spring) tests+=(io.chronik.it.spring.LedgerTest) ;;
+    share-consumers) tests+=(io.chronik.it.files.ClientQueuesTest) ;;
+    share-tools) tests+=(io.chronik.it.tools.ShareToolsTest) ;;
     *)
       sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
       exit 2
@@ -42,12 +42,8 @@ for name in "$@"; do
   esac
 done
 
-JAVA_HOME=$(../../chronik --java-home)
-export JAVA_HOME
 ../../.ci/build.sh
 # A program that can't be installed is an error, and so is a name without a test.
-export CI=true
+export CI=true CHRONIK_TEST_LOGS=$PWD/target/logs
 # shellcheck disable=SC2086
-exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Xmx2g --enable-native-access=ALL-UNNAMED \
-  --sun-misc-unsafe-memory-access=allow ${IT_OPTS:-} -cp "target/test-classes:$(cat target/test.classpath)" \
-  org.junit.platform.console.ConsoleLauncher execute "${tests[@]}" --fail-if-no-tests --details=tree --disable-banner
+printf 'testing/integration-tests %s\n' "${tests[@]}" | ../../.ci/test 'any() | none()' -da -Xmx2g ${IT_OPTS:-}

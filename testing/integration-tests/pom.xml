@@ -11,7 +11,7 @@
   <description>Real processes, real clients, real faults.</description>
 
   <properties>
-    <!-- Tests that start processes run through run.sh, each tag in a stage of its own. -->
+    <!-- Tests that start processes from the packages' files run through run.sh. -->
     <it.excludedGroups>node,crash,files,tools,fault,cluster,chaos,ecosystem,nightly</it.excludedGroups>
   </properties>
 
@@ -26,8 +26,6 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <!-- run.sh starts the test classes with it, without Maven. -->
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -46,20 +44,6 @@
         <configuration>
           <excludedGroups>${it.excludedGroups}</excludedGroups>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>classpath-for-run-sh</id>
-            <phase>package</phase>
-            <goals><goal>build-classpath</goal></goals>
-            <configuration>
-              <outputFile>${project.build.directory}/test.classpath</outputFile>
-              <includeScope>test</includeScope>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -11,8 +11,7 @@
   <description>A cluster under one seed: the real owners, simulated disks, network, consensus and time. Tests only.</description>
 
   <properties>
-    <!-- How many seeds ./check runs. One alone: ./check with the option simulate. -->
-    <sim.seeds>1000</sim.seeds>
+    <test.jvm.args>@src/test/jvm.args</test.jvm.args>
   </properties>
 
   <dependencies>
@@ -54,16 +53,6 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <sim.seeds>${sim.seeds}</sim.seeds>
-            <!-- Thousands of clusters that fail all the time have much to say. -->
-            <chronik.log.level>OFF</chronik.log.level>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -28,7 +28,7 @@ const SETTINGS = [
 ];
 const MARKUP = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 
-process.env.CHRONIK_OPTS = "-XX:TieredStopAtLevel=1";
+process.env.CHRONIK_OPTS = "-XX:TieredStopAtLevel=1 -Dchronik.child.jvm.flags=-XX:TieredStopAtLevel=1";
 let base = `http://${startCluster(3, ...SETTINGS)[0].http}`;
 const demo = background(["demo"]);
 const page = await openPage();

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ public record ChildLaunch(
             "-XX:SurvivorRatio=4",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
+
+    /// A system property of the node. Tests use it to save their short-lived children the optimizing JIT compiler.
+    private static final String MORE_FLAGS = "chronik.child.jvm.flags";
 
     private static final int YOUNG_MIB_PER_CORE = 20;
 
@@ -73,6 +77,7 @@ public record ChildLaunch(
                 command.add("-D" + property + "=" + System.getProperty(property));
         }
         command.addAll(jvmFlags);
+        Optional.ofNullable(System.getProperty(MORE_FLAGS)).ifPresent(more -> command.addAll(List.of(more.split(" "))));
         command.addAll(List.of("-cp", classPath(), mainClass));
         command.addAll(arguments);
         return command;
