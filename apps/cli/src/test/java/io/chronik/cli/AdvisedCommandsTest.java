@@ -13,17 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /// Checks the commands and options that messages, the console and the manual tell people to run.
+@Tag("slow")
 class AdvisedCommandsTest {
     private static final CommandLine ROOT = Chronik.commandLine();
     private static final Pattern SOURCE = Pattern.compile(".*(\\.md|/src/main/.*\\.(java|js|html|json|ya?ml))");
     private static final Pattern OTHER_DIRECTORY = Pattern.compile("bench|target|node_modules|chronik-data|\\.\\w.*");
     /// The name of the program, unless it is a noun or the argument of another one.
     private static final Pattern ADVICE = Pattern.compile(
-            "(?<![\\w./:=-])(?<!-\\w |the |tag |install |upgrade |systemctl \\w{1,10} )chronik ([a-z][a-z-]*(?: [\\w:=/-]+)*)");
+            "(?=chronik )(?<![\\w./:=-])(?<!-\\w |the |tag |install |upgrade |systemctl \\w{1,10} )chronik ([a-z][a-z-]*(?: [\\w:=/-]+)*)");
 
     @Test
     void everyAdvisedCommandExists() throws IOException {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class LauncherCollectorTest {
         CHRONIK_OPTS,      -Xmx256m -XX:+UseParallelGC,          UseParallelGC
         JAVA_TOOL_OPTIONS, -XX:MaxHeapSize=268435456,            UseSerialGC
         """)
+    @Tag("slow")
     void theHeapChoosesTheCollectorUnlessTheOperatorDoes(String variable, String flags, String collector)
             throws Exception {
         assertThat(flag(start(Map.of(variable, flags)), collector)).isEqualTo("true");

@@ -52,6 +52,7 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Delayed and redriven records on two nodes, with frequent retention checks.
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class KeptRecordsOnNodesTest {
     /// Older than any retention.
     private static final long OLD_MS = 1_000_000;

@@ -2,6 +2,7 @@ package io.chronik.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.net.RawClient;
 import io.chronik.net.RecordedRequest;
 import io.chronik.protocol.AdminResults;
@@ -49,7 +50,6 @@ final class QueueCluster implements AutoCloseable {
     /// Unlike [TestCluster#eventually], it polls on the test's thread, and fails on an exception.
     static void eventually(ThrowingCallable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
@@ -73,7 +73,7 @@ final class QueueCluster implements AutoCloseable {
         // The group coordinator learns of a topic a moment after its node.
         eventually(() -> assertThat(admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 0L))
                         .all())
-                .succeedsWithin(Duration.ofSeconds(30)));
+                .succeedsWithin(Deadline.get()));
         return id;
     }
 

@@ -39,11 +39,13 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What needs sockets, the real share coordinator or several nodes. The rules themselves are tested in `api`.
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class ShareFetchOnNodesTest {
     private static final int WAIT_MS = 20_000;
 

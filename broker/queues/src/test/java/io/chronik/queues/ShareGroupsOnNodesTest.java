@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.RawClient;
 import io.chronik.protocol.AdminResults;
@@ -35,9 +36,11 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ShareGroupsOnNodesTest {
     private static final int SEGMENT_BYTES = 1 << 20;
     private static final int RANGES = 10_000;
@@ -58,7 +61,7 @@ class ShareGroupsOnNodesTest {
                 QueueCluster.eventually(() -> assertThat(cluster.admin
                                 .alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 7L))
                                 .all())
-                        .succeedsWithin(Duration.ofSeconds(30)));
+                        .succeedsWithin(Deadline.get()));
                 // Then
                 QueueCluster.eventually(
                         () -> assertThat(offsets(cluster, name).lag()).contains(3L));

@@ -59,10 +59,12 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two real nodes in the test's process. Every query goes to the first.
+@Tag("slow")
 class ClientsOfAClusterTest {
     private static final int MAX_SERIES = 100;
 
@@ -300,7 +302,6 @@ class ClientsOfAClusterTest {
 
     private static void eventually(ThrowingRunnable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions()

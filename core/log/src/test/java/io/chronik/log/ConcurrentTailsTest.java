@@ -27,7 +27,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +68,6 @@ class ConcurrentTailsTest {
     }
 
     @Test
-    @Timeout(300)
     void readersAndTheNextProcessFindEveryRecord() throws Exception {
         // Given
         FileLogStore store = open();
@@ -78,12 +76,10 @@ class ConcurrentTailsTest {
         for (int i = 0; i < LOGS; i++) lanes.add(new Lane(store.openOrCreate(id(i), SETTINGS, 1), store.syncer()));
         for (int i = 0; i < TailLimits.of(LogStoreOptions.defaults()).appendsBefore(); i++)
             lanes.get(i % LOGS).append();
-        await().atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    lanes.getFirst().append();
-                    return store.tailUsage().tails() > 0;
-                });
+        await().pollInterval(Duration.ofMillis(20)).until(() -> {
+            lanes.getFirst().append();
+            return store.tailUsage().tails() > 0;
+        });
         long end = lanes.getFirst().log.view().endOffset() + APPENDS;
 
         // When

@@ -22,10 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandCodecTest {
     /// The format on disk. Run with `-Dgolden.rewrite=true` to write it anew, and read the difference in review.
     private static Path resource(String name) {
-        Path file = Path.of("src/test/resources/io/chronik/metadata", name);
-        return Files.isDirectory(Path.of("src/test"))
-                ? file
-                : Path.of("metadata").resolve(file);
+        return Path.of("../../core/metadata/src/test/resources/io/chronik/metadata", name);
     }
 
     static List<Command> commands() {

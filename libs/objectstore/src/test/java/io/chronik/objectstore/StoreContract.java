@@ -2,6 +2,7 @@ package io.chronik.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.objectstore.ObjectStore.Entry;
 import io.chronik.objectstore.ObjectStore.Listing;
 import io.chronik.objectstore.StoreFailure.Kind;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +33,7 @@ public abstract class StoreContract {
     public static StoreFailure failureOf(CompletableFuture<?> request) {
         assertThat(request.handle((_, thrown) -> thrown != null))
                 .as("the request fails")
-                .succeedsWithin(Duration.ofSeconds(60))
+                .succeedsWithin(Deadline.get())
                 .isEqualTo(true);
         return StoreFailure.in(request.exceptionNow()).orElseThrow();
     }

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class LateLeadershipTest extends OneRegistry implements LeadershipListener {
@@ -37,7 +36,6 @@ class LateLeadershipTest extends OneRegistry implements LeadershipListener {
     }
 
     @Test
-    @Timeout(30)
     void listenersHearOfALeaderWhoseLogWasNotReadyAtItsElection() throws IOException, InterruptedException {
         // Given a log that must restart behind its copy, and cannot create its directory
         registry.addLeadershipListener(this);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -32,12 +33,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real logs in a real directory, under a registry that is told images.
+@Tag("slow")
 class LostReplicasTest {
     private static final int SELF = 1;
     private static final Uuid TOPIC = Uuid.randomUuid();
@@ -115,7 +118,7 @@ class LostReplicasTest {
             MemoryRecords batch =
                     MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1_000, ("r" + i).getBytes(UTF_8)));
             partition.lane().execute(() -> partition.append(batch, Acks.ALL, 10_000, outcome::complete));
-            assertThat(outcome.get(20, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Committed.class);
+            assertThat(outcome.get(Deadline.ms(), TimeUnit.MILLISECONDS)).isInstanceOf(AppendOutcome.Committed.class);
         }
     }
 
@@ -162,7 +165,7 @@ class LostReplicasTest {
         CompletableFuture<Void> noneCounts = report();
         await().until(() -> !reports.isEmpty());
         leaveIsr(2, List.of(2));
-        noneCounts.get(20, TimeUnit.SECONDS);
+        noneCounts.get(Deadline.ms(), TimeUnit.MILLISECONDS);
 
         // Then
         await().until(() -> end(FIRST) == 5);
@@ -192,7 +195,7 @@ class LostReplicasTest {
         assertThat(whileItCounts).isEqualTo(-1);
         assertThat(early).isFalse();
         assertThat(reports).allSatisfy(replicas -> assertThat(replicas).containsExactly(FIRST));
-        noneCounts.get(20, TimeUnit.SECONDS);
+        noneCounts.get(Deadline.ms(), TimeUnit.MILLISECONDS);
         assertThat(end(FIRST)).isZero();
         assertThat(end(SECOND)).isEqualTo(10);
     }
@@ -225,7 +228,7 @@ class LostReplicasTest {
 
         // When
         restart(true);
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         life.registry.settled().join();
 
         // Then
@@ -245,7 +248,7 @@ class LostReplicasTest {
 
         // When
         restart(true);
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         long whileDamaged = end(FIRST);
         life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
 
@@ -287,7 +290,7 @@ class LostReplicasTest {
 
         // When
         restart(false);
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
 
         // Then
         assertThat(end(FIRST)).isZero();
@@ -301,7 +304,7 @@ class LostReplicasTest {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(SELF, 2), SELF);
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         deleteDirectory(FIRST);
 
         // When
@@ -322,7 +325,7 @@ class LostReplicasTest {
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(2), 2);
         publish(image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE)));
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
 
         // When
         life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
@@ -338,7 +341,7 @@ class LostReplicasTest {
     void theLastInSyncGoesOnWithTheFilesItHasOpen() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         deleteDirectory(FIRST);
 
         // When
@@ -380,7 +383,7 @@ class LostReplicasTest {
         life.registry.settled().join();
         boolean early = noneCounts.isDone();
         leaveIsr(2, List.of(2));
-        noneCounts.get(20, TimeUnit.SECONDS);
+        noneCounts.get(Deadline.ms(), TimeUnit.MILLISECONDS);
         life.registry.checkForLostReplicas();
         life.registry.settled().join();
         long whileUnreadable = end(FIRST);
@@ -402,7 +405,7 @@ class LostReplicasTest {
     @Test
     void aReplicaThatIsAssignedLaterAndCanNotBeReadIsReported() throws Exception {
         // Given
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         Files.createDirectories(segment(FIRST));
 
         // When
@@ -421,7 +424,7 @@ class LostReplicasTest {
 
         // When
         restart(true);
-        report().get(20, TimeUnit.SECONDS);
+        report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         life.registry.settled().join();
         int offline = life.registry.offlineCount();
         readable(FIRST);

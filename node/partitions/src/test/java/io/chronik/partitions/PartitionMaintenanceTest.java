@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.api.records.HoldSource;
+import io.chronik.harness.Deadline;
 import io.chronik.log.TestSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
@@ -97,7 +98,7 @@ class PartitionMaintenanceTest {
             MemoryRecords batch =
                     MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1_000, new byte[1], new byte[500]));
             partition.lane().execute(() -> partition.append(batch, Acks.ALL, 10_000, outcome::complete));
-            assertThat(outcome.get(20, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Committed.class);
+            assertThat(outcome.get(Deadline.ms(), TimeUnit.MILLISECONDS)).isInstanceOf(AppendOutcome.Committed.class);
         }
         return partition;
     }

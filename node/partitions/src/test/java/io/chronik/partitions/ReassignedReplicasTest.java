@@ -17,7 +17,6 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A replica that is removed from the node and added again, while the workers lag behind the metadata.
@@ -30,7 +29,6 @@ class ReassignedReplicasTest extends OneRegistry {
     }
 
     @Test
-    @Timeout(60)
     void aReplicaIsNotOpenedAgainBeforeItsFilesAreDeleted() throws InterruptedException {
         // Given two steps that open the replica, of which only the first has run
         var state = new PartitionImage(List.of(SELF), List.of(SELF), SELF, 0, 0);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Lazy;
+import io.chronik.harness.Deadline;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
 import io.chronik.host.config.loader.StartFlags;
@@ -44,7 +45,6 @@ import org.awaitility.core.ThrowingRunnable;
 public final class TestCluster implements AutoCloseable {
     private static final String VOTERS = "controller.quorum.voters=";
     private static final String JOIN = "controller.quorum.bootstrap.servers=";
-    private static final long TIMEOUT_S = 120;
 
     private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -72,6 +72,8 @@ public final class TestCluster implements AutoCloseable {
                     "chronik.internal.listener=" + internalAddress(id),
                     "chronik.http.listener=off",
                     "chronik.sentinel.enable=false",
+                    // No test may depend on how full the host's disk is.
+                    "chronik.balancer.disk.percent=100",
                     "offsets.topic.num.partitions=1",
                     "transaction.state.log.num.partitions=1");
             set(id, settings);
@@ -124,6 +126,8 @@ public final class TestCluster implements AutoCloseable {
         List<String> settings = new ArrayList<>(member(id).settings());
         if (members.size() > 1 && settings.stream().noneMatch(each -> each.startsWith(VOTERS) || each.startsWith(JOIN)))
             settings.add(VOTERS + voters());
+        if (settings.stream().anyMatch(each -> each.startsWith("chronik.storage.url=")))
+            settings.addFirst("chronik.storage.disk.percent=100");
         NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog(), own::checkSettings)
                 .load(null, Map.of(), settings, StartFlags.NONE);
         running.put(id, Node.start(config, own, fatal::add, aroundRequests));
@@ -136,7 +140,6 @@ public final class TestCluster implements AutoCloseable {
 
     public static void eventually(ThrowingRunnable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(90))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .ignoreExceptions()
@@ -236,7 +239,7 @@ public final class TestCluster implements AutoCloseable {
                     .map(id -> CompletableFuture.runAsync(
                                     () -> action.accept(id),
                                     task -> Thread.ofPlatform().daemon().start(task))
-                            .orTimeout(TIMEOUT_S, TimeUnit.SECONDS))
+                            .orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS))
                     .toList()
                     .forEach(CompletableFuture::join);
         } catch (CompletionException e) {

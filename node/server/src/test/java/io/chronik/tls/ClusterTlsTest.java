@@ -13,11 +13,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Changes of the cluster's settings that come while another is being applied.
-@Timeout(30)
 class ClusterTlsTest {
     @TempDir
     Path directory;

@@ -8,9 +8,11 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which servers a node's internal Kafka client trusts.
+@Tag("slow")
 class InterNodeTlsTest {
     private final TestCa authority = new TestCa();
 

@@ -11,6 +11,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class KeyFilesTest {
 
     @ParameterizedTest
     @CsvSource({"JKS,''", "JCEKS,''", "PKCS12,JKS", "JKS,pkcs12", "JCEKS,JKS", "PKCS12,PEM"})
+    @Tag("slow")
     void theContentDeterminesTheFormatAndTheKeyMayHaveItsOwnPassword(String actual, String named) throws Exception {
         // Given
         Path store = write(node.store(actual, "of key"), "of store");

@@ -26,6 +26,7 @@ import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.bouncycastle.operator.OutputEncryptor;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEOutputEncryptorBuilder;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class PemTest {
 
     @ParameterizedTest
     @CsvSource({"RSA,", "RSA,AES-256-CBC", "EC,", "EC,DES-EDE3-CBC", "DSA,"})
+    @Tag("slow")
     void readsOpenSslsTraditionalFormats(String algorithm, @Nullable String cipher) throws Exception {
         // Given
         PrivateKey key = node.authority().issue("CN=node", algorithm).keys().getPrivate();

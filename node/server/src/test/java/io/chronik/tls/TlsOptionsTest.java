@@ -29,6 +29,7 @@ import java.util.Properties;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is negotiated with each configuration, found by handshakes in memory.
+@Tag("slow")
 class TlsOptionsTest {
     private static final String AES_128 = "TLS_AES_128_GCM_SHA256";
     private static final String AES_256 = "TLS_AES_256_GCM_SHA384";

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class LatestRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void theTableFollowsUpdatesAndDeletesThroughMergesAndADamagedCache() throws IOException {
         Random random = new Random(1);
         Map<String, String> model = new HashMap<>();
@@ -46,6 +48,7 @@ class LatestRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void aTombstoneBeatsAnOlderRecordThatABacklogBringsLater() {
         for (int i = 0; i < 9; i++) t.topics.append("t", 0, i, "other", "{}");
         t.topics.append("t", 0, 10, "moved", "{}");

@@ -18,10 +18,12 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Records that a real node has in its log, but not yet in its table.
+@Tag("slow")
 class TableHoldsTest {
     @Test
     void retentionWaitsForTheTableAlsoAfterARestart(@TempDir Path directory) throws Exception {

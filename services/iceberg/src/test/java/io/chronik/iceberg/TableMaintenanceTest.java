@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.Snapshot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class TableMaintenanceTest {
     }
 
     @Test
+    @Tag("slow")
     void filesAreMergedAndGoWithTheirLastSnapshot() {
         for (int n = 0; n < 100; n++) t.commit("{'n':" + n + "}");
         t.round();
@@ -62,6 +64,7 @@ class TableMaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"append", "latest"})
+    @Tag("slow")
     void aPurgeLeavesNoObjectWithTheKey(String mode) {
         t.settings.put("chronik.iceberg.mode", mode);
         for (int i = 0; i < 3; i++) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +118,7 @@ class PostgresParsersTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedStatementsFailOnlyWithErrorsForTheClient() {
         Random random = new Random(1);
         List<String> words = List.of(String.join(" ", STATEMENTS).split(" ", -1));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes, of which two keep each index. It is one story, because each search process takes seconds to start.
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class SearchFailoverTest {
     private static final int BATCH = 100;
 

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.chronik.harness.Deadline;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.search.message.SearchRequest;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +44,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -52,6 +53,7 @@ import org.slf4j.LoggerFactory;
 
 /// One node with ACLs, its search process, and an embedding endpoint.
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class SearchNodeTest {
     private static final Queue<String> AUDIT = new ConcurrentLinkedQueue<>();
     private static final Logger AUDIT_LOG = (Logger) LoggerFactory.getLogger("io.chronik.security.audit.AuditLog");
@@ -168,7 +170,7 @@ class SearchNodeTest {
         try (var producer = cluster.nodes.producer(Map.of("transactional.id", "held"))) {
             producer.initTransactions();
             producer.beginTransaction();
-            assertThat(producer.send(new ProducerRecord<>("held", "{}"))).succeedsWithin(Duration.ofSeconds(30));
+            assertThat(producer.send(new ProducerRecord<>("held", "{}"))).succeedsWithin(Deadline.get());
             cluster.produce("held", "{'a':1,'b':1}");
 
             eventually(() -> assertThat(http.get("/held/_count?q=a:1").text())

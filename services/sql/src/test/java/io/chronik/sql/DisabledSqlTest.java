@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DisabledSqlTest {
     @Test
     void otherNodesStillQueryAndCopyItsPartitions(@TempDir Path directory) throws Exception {

@@ -1,12 +1,15 @@
 package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a fortieth as many seeds as [ClusterSimulationTest], or only the one in `-Dsim.seed`.
+@Tag("simulation")
 class BalancingSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000) / 40;
 
@@ -29,6 +32,7 @@ class BalancingSimulationTest {
 
         // Then
         assertThat(failures).isEmpty();
-        if (end - first >= 20) assertThat(movesUnderFaults).isGreaterThanOrEqualTo(SEEDS);
+        assumeTrue(end - first >= 20, "too few seeds to reach all cases");
+        assertThat(movesUnderFaults).isGreaterThanOrEqualTo(SEEDS);
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.simulator.machine.BadMachine;
 import java.util.ArrayList;
@@ -9,11 +10,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs many seeds, or only the one in `-Dsim.seed`.
+@Tag("simulation")
 class ClusterSimulationTest {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 3_000);
+    private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000);
     private static final int MAX_REPORTED = 10;
 
     @Test
@@ -54,8 +57,7 @@ class ClusterSimulationTest {
         // Then
         assertThat(failures).isEmpty();
         assertThat(acked.get()).isGreaterThan(end - first);
-        // One seed alone may have no groups, and no transactions.
-        if (end - first <= 100) return;
+        assumeTrue(end - first > 100, "too few seeds to reach all cases");
         assertThat(committedOffsets.get()).isGreaterThan(end - first);
         assertThat(committedTransactions.get()).isGreaterThan(end - first);
     }

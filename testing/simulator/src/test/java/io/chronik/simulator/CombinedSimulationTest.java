@@ -1,13 +1,16 @@
 package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.simulator.machine.BadMachine;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs `-Dsim.combined.seeds` seeds from `-Dsim.combined.first` on.
+@Tag("simulation")
 class CombinedSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.combined.seeds", 60);
     private static final long FIRST = Long.getLong("sim.combined.first", 0);
@@ -19,7 +22,7 @@ class CombinedSimulationTest {
                 .mapToObj(seed -> CombinedSimulation.run(BadMachine.mixed(FIRST, seed)))
                 .toList();
 
-        if (SEEDS < 50) return;
+        assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");
         assertThat(results)
                 .anyMatch(result -> result.wasUndeleted() && result.expiredCount() > 0 && result.finishedCount() > 20);
     }

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A seed reproduces a bug only if it runs the same way everywhere.
+@Tag("simulation")
 class DeterminismTest {
     private static final int SEEDS = 20;
     private static final int QUEUE_SEEDS = 6;
@@ -37,6 +39,7 @@ class DeterminismTest {
         // When
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "-Dchronik.log.level=OFF",

@@ -1,15 +1,18 @@
 package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.simulator.links.SimulatedLink.Outcome;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a tenth as many seeds as [ClusterSimulationTest], or only the one in `-Dsim.seed`.
+@Tag("simulation")
 class LinkSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000) / 10;
     private static final int MAX_REPORTED = 10;
@@ -33,6 +36,7 @@ class LinkSimulationTest {
 
         // Then
         assertThat(failures).isEmpty();
-        if (end - first >= 100) assertThat(outcomes).containsExactlyInAnyOrder(Outcome.values());
+        assumeTrue(end - first >= 100, "too few seeds to reach all cases");
+        assertThat(outcomes).containsExactlyInAnyOrder(Outcome.values());
     }
 }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A slow but healthy cluster keeps its leaders and its clients. The simulated session timeout is 300 ms.
+@Tag("simulation")
 class OverloadSimulationTest {
     private static final long SETTLED_MS = 2_500;
 

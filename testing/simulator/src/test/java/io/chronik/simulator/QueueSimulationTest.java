@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.queues.model.Situation;
@@ -12,9 +13,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs `-Dsim.queue.seeds` seeds from `-Dsim.first` on, or only the one in `-Dsim.seed`.
+@Tag("simulation")
 class QueueSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.queue.seeds", Integer.getInteger("sim.seeds", 1_000) / 8);
     private static final int MAX_REPORTED = 10;
@@ -51,7 +54,7 @@ class QueueSimulationTest {
         assertThat(failures).isEmpty();
         System.out.printf(
                 "%d queue seeds from %d passed; %d records were finished%n", end - first, first, finished.get());
-        if (end - first < 100) return;
+        assumeTrue(end - first >= 100, "too few seeds to reach all cases");
         assertThat(finished.get()).isGreaterThan(20 * (end - first));
         assertThat(situations).containsExactlyInAnyOrder(Situation.values());
     }

@@ -1,13 +1,16 @@
 package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [RecoverySimulation] under many seeds, or only the one in `-Dsim.recovery.seed`.
+@Tag("simulation")
 class RecoverySimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.recovery.seeds", 50);
 
@@ -22,7 +25,7 @@ class RecoverySimulationTest {
                 seeds.mapToObj(RecoverySimulation::run).toList();
 
         // Then the seeds have covered each case
-        if (only != null) return;
+        assumeTrue(only == null, "too few seeds to reach all cases");
         assertThat(results.stream().flatMap(result -> result.statuses().stream()))
                 .contains(
                         RecoveredPartition.Status.IN_SYNC,

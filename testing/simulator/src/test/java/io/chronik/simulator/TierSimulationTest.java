@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.tiers.Situation;
@@ -11,9 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs `-Dsim.tier.seeds` seeds from `-Dsim.tier.first` on, or only the one in `-Dsim.seed`.
+@Tag("simulation")
 class TierSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.tier.seeds", Integer.getInteger("sim.seeds", 1_000) / 5);
     private static final int SEEDS_FOR_ALL_SITUATIONS = 200;
@@ -41,7 +44,8 @@ class TierSimulationTest {
         // Then
         assertThat(failures).isEmpty();
         System.out.printf("%d tier seeds from %d passed%n", count, first);
-        if (count >= SEEDS_FOR_ALL_SITUATIONS) assertThat(situations).containsExactlyInAnyOrder(Situation.values());
+        assumeTrue(count >= SEEDS_FOR_ALL_SITUATIONS, "too few seeds to reach all cases");
+        assertThat(situations).containsExactlyInAnyOrder(Situation.values());
     }
 
     @Test

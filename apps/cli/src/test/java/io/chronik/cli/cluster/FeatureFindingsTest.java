@@ -12,14 +12,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class FeatureFindingsTest {
     private static final class Ailing implements Feature {
         @Override
@@ -45,7 +46,6 @@ class FeatureFindingsTest {
             cluster.start(1, Features.of(features));
             // Then, repeatedly, because the overview omits the warnings of a node that responds slowly
             Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
                     .ignoreException(IOException.class)
                     .untilAsserted(() ->
                             assertThat(overview(cluster.node(1))).contains("\"node 1: the archive is unreachable\""));

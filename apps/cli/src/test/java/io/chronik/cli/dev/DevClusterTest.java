@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,6 @@ class DevClusterTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    @Timeout(20)
     void processThatHasEndedAndIsStillListedDoesNotRun() throws IOException {
         // Given: `sleep` does not ask about the children that `sh` had.
         Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();

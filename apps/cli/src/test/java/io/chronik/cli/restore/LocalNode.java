@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.controller.Decision;
@@ -166,7 +167,7 @@ final class LocalNode implements AutoCloseable {
         consumer.assign(List.of(partition));
         long endOffset = requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
         List<String> values = new ArrayList<>();
-        long deadlineNs = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long deadlineNs = System.nanoTime() + Deadline.get().toNanos();
         while (consumer.position(partition) < endOffset && System.nanoTime() < deadlineNs) {
             consumer.poll(Duration.ofMillis(20)).forEach(record -> values.add(record.offset() + "=" + record.value()));
         }

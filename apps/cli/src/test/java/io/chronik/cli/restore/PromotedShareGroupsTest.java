@@ -10,9 +10,11 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.share.SharePartitionKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class PromotedShareGroupsTest {
     @Test
     void aPromotionNamesEachShareGroupWithProgressWhetherTheSourceListsItOrNot(@TempDir Path directory) {

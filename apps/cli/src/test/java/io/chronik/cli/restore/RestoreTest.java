@@ -35,10 +35,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Restores one backup, of a node that had some of everything, in different ways.
+@Tag("slow")
 class RestoreTest {
     private static final long TIME_MS = System.currentTimeMillis() - 60_000;
     private static final String UNSECURED = "chronik.restore.allow.unsecured=true";
@@ -69,6 +71,11 @@ class RestoreTest {
     static void backUp() throws IOException {
         Files.writeString(shared.resolve("key"), "an-example-key-for-the-tests-0123456789");
         Files.writeString(shared.resolve("a.avsc"), "\"string\"");
+        // Without a backup, whose next point could show that these records were written later than their timestamps
+        // say.
+        try (LocalNode source = new LocalNode(shared.resolve("data"), "chronik.storage.url=" + url())) {
+            produce(source);
+        }
         try (LocalNode source = new LocalNode(
                 shared.resolve("data"),
                 "chronik.storage.url=" + url(),
@@ -76,7 +83,6 @@ class RestoreTest {
                 key(),
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:ANONYMOUS")) {
-            produce(source);
             cutTransactions(source);
             joinGroups(source);
             await(source.admin.createAcls(List.of(ACL)).all());

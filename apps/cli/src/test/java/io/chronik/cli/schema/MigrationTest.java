@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ class MigrationTest {
     }
 
     @Test
+    @Tag("slow")
     void anImportThatIsInterruptedAtAnyWriteIsCompletedByTheNext() {
         fillSource();
         RegistrySnapshot wanted = RegistrySnapshot.read(source);

@@ -52,11 +52,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every API that groups serve, in every version that Kafka 4.4 has, does its ordinary work.
+@Tag("slow")
 class AllVersionsTest {
     private static final byte[] SUBSCRIPTION = ConsumerProtocol.serializeSubscription(new Subscription(List.of("t")))
             .array();

@@ -14,6 +14,7 @@ import io.chronik.groups.coordinator.UnrestrictedGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.groups.share.ShareAuthorization;
 import io.chronik.groups.share.ShareGroupApis;
+import io.chronik.harness.Deadline;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -110,7 +111,7 @@ public final class GroupServer implements AutoCloseable {
     }
 
     public static AbstractResponse await(CompletableFuture<AbstractResponse> answer) {
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+        return answer.orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS).join();
     }
 
     @Override

@@ -18,11 +18,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Groups whose members the coordinator assigns (KIP-848).
+@Tag("slow")
 class ConsumerGroupsTest {
     private final VirtualTime time = new VirtualTime();
     private final InMemoryCoordinatorLog log = new InMemoryCoordinatorLog();

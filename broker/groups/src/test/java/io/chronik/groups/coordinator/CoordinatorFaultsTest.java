@@ -32,6 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whatever throws in the coordinator is the error of a request, or of one partition that is then loaded again. Nothing
 /// gets through to who tells it of elections, images and high watermarks: those end the node when they fail.
+@Tag("slow")
 class CoordinatorFaultsTest {
     private static final long RELOAD_MS = 2_000;
 

@@ -6,6 +6,7 @@ import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.harness.Deadline;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
@@ -241,7 +242,7 @@ final class GroupNode implements AutoCloseable {
     }
 
     static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(20, TimeUnit.SECONDS).join();
+        return future.orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS).join();
     }
 
     @Override

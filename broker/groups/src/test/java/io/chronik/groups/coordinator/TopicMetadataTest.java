@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.common.runtime.KRaftCoordinatorMetadataImage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TopicMetadataTest {
@@ -109,6 +110,7 @@ class TopicMetadataTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandPartitionsAreFollowedTopicByTopic() {
         // Given
         ClusterImage image = ClusterImage.EMPTY;

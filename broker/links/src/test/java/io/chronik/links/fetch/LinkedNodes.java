@@ -32,7 +32,6 @@ import org.apache.kafka.common.Uuid;
 /// A source of one real node and a target of two, in this process. The target runs only the fetchers of the links
 /// feature, and a test writes the metadata itself.
 final class LinkedNodes implements AutoCloseable {
-    static final Duration LIMIT = Duration.ofSeconds(60);
 
     final FakeSourceFaults faults = new FakeSourceFaults();
     private final Map<Integer, Lazy<MirrorFetchers>> fetchers = new ConcurrentHashMap<>();
@@ -78,7 +77,7 @@ final class LinkedNodes implements AutoCloseable {
 
     /// Returns when both nodes of the target have applied the commands.
     void commit(Function<ClusterImage, List<Command>> commands) {
-        await().atMost(LIMIT).pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
+        await().pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
             int controller = target(1).context().cluster().metadata().controllerId();
             var metadata = target(controller).context().cluster().metadata();
             return ControllerDecision.here(metadata, context -> new Decision<>(commands.apply(context.newest()), true))
@@ -87,8 +86,7 @@ final class LinkedNodes implements AutoCloseable {
         long index = Math.max(
                 target(1).context().image().appliedIndex(),
                 target(2).context().image().appliedIndex());
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(5))
+        await().pollInterval(Duration.ofMillis(5))
                 .until(() -> targets.nodes().stream()
                         .allMatch(node -> node.context().image().appliedIndex() >= index));
     }

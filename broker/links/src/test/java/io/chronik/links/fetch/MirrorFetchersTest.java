@@ -1,9 +1,9 @@
 package io.chronik.links.fetch;
 
-import static io.chronik.links.fetch.LinkedNodes.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.links.progress.LinkFindings;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.progress.PartitionProgress.State;
@@ -43,13 +43,13 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each test has its own link and topics. A topic has two partitions, one led by each node of the target.
-@Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class MirrorFetchersTest {
     private static final int TIMEOUT_MS = 30_000;
 
@@ -242,7 +242,7 @@ class MirrorFetchersTest {
         awaitAll(topicId, row -> assertThat(row.mirroredEndOffset()).isPositive());
         assertThat(progress(topicId, true)).allMatch(row -> row.mirroredEndOffset() == 1);
         assertThat(new LinkPeers(nodes.target(1).context().cluster().peers()).demand(2, "throttled"))
-                .succeedsWithin(LIMIT)
+                .succeedsWithin(Deadline.get())
                 .isEqualTo(LinkThrottle.UNBOUNDED);
         link("throttled", nodes.sourceAddress(), 0);
         awaitCaughtUp(topicId, 50);
@@ -364,7 +364,7 @@ class MirrorFetchersTest {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(LIMIT).pollInterval(Duration.ofMillis(20));
+        return Awaitility.await().pollInterval(Duration.ofMillis(20));
     }
 
     private static Map<String, String> read(String address, String topic, int records) {

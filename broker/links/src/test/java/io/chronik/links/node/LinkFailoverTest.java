@@ -27,12 +27,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A link in a cluster of three nodes, which loses first its controller and then its source.
-@Timeout(240)
+@Tag("slow")
 class LinkFailoverTest {
     @Test
     void theNextControllerTakesOverAndAForcedPromotionNeedsNoSource(@TempDir Path directory) throws IOException {

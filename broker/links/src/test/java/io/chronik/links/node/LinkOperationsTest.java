@@ -47,9 +47,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -57,8 +57,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Links between two single nodes. Each test has a link of its own, for the topics that start with the link's name.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class LinkOperationsTest {
     private LocalCluster source;
     private LocalCluster target;
@@ -269,7 +269,6 @@ class LinkOperationsTest {
 
         // When
         Promotion promotion = Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
                 .until(() -> target.links.promote("differ", List.of(), false, true), Promotion::isComplete);
 
         // Then
@@ -325,7 +324,6 @@ class LinkOperationsTest {
             // When, then
             target.links.resume("active", List.of());
             Promotion promotion = Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
                     .until(() -> target.links.promote("active", List.of(), false), Promotion::isComplete);
             assertThat(promotion.warnings())
                     .anyMatch(text -> text.startsWith("Group running: There are still members"));

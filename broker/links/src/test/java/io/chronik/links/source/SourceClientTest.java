@@ -33,14 +33,14 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /// The source is a real node, with one listener for SASL over TLS and one for mutual TLS.
-@Timeout(120)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class SourceClientTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final String PASSWORD = "admin-\"secret";

@@ -23,6 +23,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -131,6 +132,7 @@ class PartitionOutboxTest {
         "INVALID_RECORD, schema.validation",
         "MESSAGE_TOO_LARGE, max.message.bytes"
     })
+    @Tag("slow")
     void aFailingWriteStallsWithItsFixAndResumesByItself(Errors error, String fix) {
         produce(4);
         topics.check = _ -> error;

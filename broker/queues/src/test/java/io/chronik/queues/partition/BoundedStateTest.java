@@ -14,6 +14,7 @@ import io.chronik.queues.partition.QueueStatus.Stall;
 import io.chronik.queues.partition.stored.StoredRange;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The stored state and the heap must not grow with the records that pass a waiting one.
@@ -39,6 +40,7 @@ class BoundedStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aMillionDelayedRecordsAmongOrdinaryOnesStaySmallAndSurviveAFailover() {
         DrivenPartition queue = new DrivenPartition(tuning -> tuning.delay = true);
         Random random = new Random(1);
@@ -60,6 +62,7 @@ class BoundedStateTest {
     }
 
     @Test
+    @Tag("slow")
     void theMostDelayedKeysFitIntoASnapshotAndSurviveAFailover() {
         assertThat(Limits.forSnapshotsOf(4 << 20)).isEqualTo(Limits.DEFAULTS);
         int maxBytes = 1 << 20;

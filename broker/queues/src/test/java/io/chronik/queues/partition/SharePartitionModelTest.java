@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random consumers, failed and late writes, failovers, retention, compaction and changes of settings, checked against
 /// [RecordModel]. `-Dtest.scale=N` runs N times as many seeds.
+@Tag("slow")
 class SharePartitionModelTest {
     private static final int SEEDS = 300 * Integer.getInteger("test.scale", 1);
     private static final int STEPS = 250;

@@ -33,6 +33,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +135,7 @@ class RedriveTest {
     }
 
     @Test
+    @Tag("slow")
     void aSecondRunReturnsOnlyWhatTheFilterSkipped() {
         failed(3_000);
         var thirds = new RedriveFilter(empty(), empty(), empty(), empty(), empty(), List.of("third=0"), empty());
@@ -401,6 +403,7 @@ class RedriveTest {
     }
 
     @Test
+    @Tag("slow")
     void underFaultsNoRecordIsLostAndNoConfirmedAcceptIsDeliveredAgain() {
         for (int seed = 0; seed < 100; seed++) runWithFaults(seed);
     }

@@ -7,6 +7,7 @@ import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PruningTest {
@@ -27,6 +28,7 @@ class PruningTest {
     }
 
     @Test
+    @Tag("slow")
     void aBusyLogStaysShortBesideAnIdleSharePartition() {
         // Given
         open(0);

@@ -23,6 +23,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AclPolicyTest {
@@ -84,6 +85,7 @@ class AclPolicyTest {
 
     /// The ACL that an audit line names must be the reason for the decision.
     @Test
+    @Tag("slow")
     void decidesLikeKafkasAuthorizerForAnyAcls() throws Exception {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);

@@ -24,15 +24,15 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Kafka's Java clients use a node over TLS, with keys in each form that Kafka's settings know.
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class EncryptedNodeTest {
     private static final int RECORDS = 60;
     private static final int RECORD_BYTES = 100_000;

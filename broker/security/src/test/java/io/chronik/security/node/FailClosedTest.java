@@ -16,12 +16,12 @@ import io.chronik.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node whose security feature is missing or fails never serves clients.
-@Timeout(120)
+@Tag("slow")
 class FailClosedTest {
     private final AtomicBoolean servedClients = new AtomicBoolean();
 

@@ -14,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +22,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The data directories of three nodes are started at other internal addresses.
-@Timeout(240)
+@Tag("slow")
 class MovedClusterTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -108,26 +106,21 @@ class MovedClusterTest {
     }
 
     private void createTopic(String name) throws Exception {
-        await().atMost(SOON)
-                .until(() -> image().nodes().values().stream()
-                                .filter(NodeImage::mayLead)
-                                .count()
-                        == 3);
+        await().until(() ->
+                image().nodes().values().stream().filter(NodeImage::mayLead).count() == 3);
         String bootstrap = "127.0.0.1:" + cluster.get().node(1).ports().get("PLAINTEXT");
         try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap))) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 3))).all().get();
         }
-        await().atMost(SOON)
-                .until(() -> image().topicsById().values().stream()
-                        .anyMatch(topic -> topic.name().equals(name)));
+        await().until(() -> image().topicsById().values().stream()
+                .anyMatch(topic -> topic.name().equals(name)));
     }
 
     private void awaitRecorded(List<Integer> ports, int... ids) {
         for (int id : ids) {
             Path properties = directory.resolve("node-" + id).resolve("node.properties");
-            await().atMost(SOON)
-                    .until(() ->
-                            Files.readAllLines(properties).contains("internal.address=127.0.0.1:" + ports.get(id - 1)));
+            await().until(() ->
+                    Files.readAllLines(properties).contains("internal.address=127.0.0.1:" + ports.get(id - 1)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.chronik.security.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import io.chronik.server.TestCluster;
 import io.chronik.tls.TestCa;
 import java.nio.file.Path;
@@ -25,15 +26,15 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A cluster that runs becomes a secured one: by its settings alone, on the ports that it has.
-@Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SecuringTest {
     private static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
 
@@ -73,7 +74,7 @@ class SecuringTest {
         admin.incrementalAlterConfigs(Map.of(
                         resource, List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
                 .all()
-                .get(20, TimeUnit.SECONDS);
+                .get(Deadline.ms(), TimeUnit.MILLISECONDS);
     }
 
     private static ConfigResource node(int id) {
@@ -81,7 +82,7 @@ class SecuringTest {
     }
 
     private static String requestOf(Admin admin, int id) throws Exception {
-        var settings = admin.describeConfigs(List.of(node(id))).all().get(20, TimeUnit.SECONDS);
+        var settings = admin.describeConfigs(List.of(node(id))).all().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         return Objects.requireNonNull(settings.get(node(id)))
                 .get("chronik.tls.request")
                 .value();
@@ -92,7 +93,7 @@ class SecuringTest {
         Map<String, Object> settings = new HashMap<>(client);
         settings.put("acks", "all");
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>("records", new byte[100])).get(30, TimeUnit.SECONDS);
+            producer.send(new ProducerRecord<>("records", new byte[100])).get(Deadline.ms(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -111,7 +112,7 @@ class SecuringTest {
             admin.createTopics(
                             List.of(new NewTopic("records", 3, (short) 3).configs(Map.of("min.insync.replicas", "3"))))
                     .all()
-                    .get(20, TimeUnit.SECONDS);
+                    .get(Deadline.ms(), TimeUnit.MILLISECONDS);
             give(admin, authority, 3);
 
             // When both are taken
@@ -195,7 +196,7 @@ class SecuringTest {
 
     /// What changes does so while other tests use the processors.
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(60, TimeUnit.SECONDS);
+        return Awaitility.await();
     }
 
     private int httpPort() {

@@ -3,6 +3,7 @@ package io.chronik.security.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.net.TestPorts;
 import io.chronik.server.Node;
 import io.chronik.server.TestCluster;
@@ -11,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,15 +30,15 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Three nodes in one process: they find each other, agree, and replicate.
-@Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ThreeNodesTest {
 
     @TempDir
@@ -71,7 +71,6 @@ class ThreeNodesTest {
         cluster = new TestCluster(directory, 3);
         try (Admin admin = admin(cluster.node(1))) {
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
                     .untilAsserted(() ->
                             assertThat(admin.describeCluster().nodes().get()).hasSize(3));
             admin.createTopics(List.of(new NewTopic("t", 6, (short) 3))).all().get();
@@ -87,7 +86,6 @@ class ThreeNodesTest {
             cluster.start(3);
             // Then
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(partitions(admin, "t"))
                             .allMatch(partition -> partition.isr().size() == 3));
         }
@@ -116,7 +114,6 @@ class ThreeNodesTest {
         cluster = new TestCluster(directory, 3);
         try (Admin admin = admin(cluster.node(1))) {
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
                     .untilAsserted(() ->
                             assertThat(admin.describeCluster().nodes().get()).hasSize(3));
             for (String node : List.of("1", "2", "3")) {
@@ -126,7 +123,7 @@ class ThreeNodesTest {
                 admin.incrementalAlterConfigs(
                                 Map.of(resource, List.of(new AlterConfigOp(drain, AlterConfigOp.OpType.SET))))
                         .all()
-                        .get(20, TimeUnit.SECONDS);
+                        .get(Deadline.ms(), TimeUnit.MILLISECONDS);
                 // Then
                 assertThat(admin.describeConfigs(List.of(resource)).all().get().values())
                         .singleElement()
@@ -139,7 +136,6 @@ class ThreeNodesTest {
     /// The quorum grows after the cluster has formed: of two voters none may be missing.
     private static void awaitVoters(Admin admin) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
                 .ignoreExceptions()
                 .until(() -> admin.describeMetadataQuorum()
                                 .quorumInfo()
@@ -161,7 +157,7 @@ class ThreeNodesTest {
         try (var producer = new KafkaProducer<>(producing, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < 12; i++) {
                 producer.send(new ProducerRecord<>("t", i % 6, null, ("v" + i).getBytes(UTF_8)))
-                        .get(20, TimeUnit.SECONDS);
+                        .get(Deadline.ms(), TimeUnit.MILLISECONDS);
             }
         }
     }
@@ -173,7 +169,6 @@ class ThreeNodesTest {
         // Given one that waits for the others, and says so
         CompletableFuture<Void> first = CompletableFuture.runAsync(() -> cluster.start(1), Thread::startVirtualThread);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(page(http, "/readyz"))
                         .isEqualTo("503 waiting to become part of a cluster: node 2 at " + cluster.internalAddress(2)
@@ -187,7 +182,6 @@ class ThreeNodesTest {
         for (Node node : cluster.nodes()) {
             try (Admin admin = admin(node)) {
                 Awaitility.await()
-                        .atMost(Duration.ofSeconds(20))
                         .untilAsserted(
                                 () -> assertThat(admin.describeCluster().nodes().get())
                                         .hasSize(3));
@@ -211,7 +205,7 @@ class ThreeNodesTest {
         try (var producer = new KafkaProducer<>(producing, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < 30; i++) {
                 producer.send(new ProducerRecord<>("t" + i % 3, i % 3, null, ("v" + i).getBytes(UTF_8)))
-                        .get(20, TimeUnit.SECONDS);
+                        .get(Deadline.ms(), TimeUnit.MILLISECONDS);
             }
         }
     }

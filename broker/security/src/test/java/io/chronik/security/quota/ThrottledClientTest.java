@@ -32,9 +32,11 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Quotas hold for clients that ignore the throttle time in their responses.
+@Tag("slow")
 class ThrottledClientTest {
     private static final int RATE = 100_000;
     private static final int BYTES = 10_000;

@@ -23,11 +23,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A JWKS endpoint with a certificate from a private CA.
-@Timeout(60)
 class JwksEndpointTest {
     private static final byte[] KEYS = "{\"keys\":[]}".getBytes(StandardCharsets.UTF_8);
     private static final String SUITE = "TLS_AES_128_GCM_SHA256";

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class PlainMechanismTest {
 
     /// As many iterations as the others have, which is seen by the time that they take at least.
     @Test
+    @Tag("slow")
     void anUnknownUserCostsAsMuchAsAWrongPassword() {
         credentials.usualIterations = 1_000_000;
         long beganNs = System.nanoTime();
@@ -116,6 +118,7 @@ class PlainMechanismTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCorruptMessageGetsAResponse() {
         byte[] right = "\0admin\0of file".getBytes(StandardCharsets.UTF_8);
         for (long seed = 0; seed < Corruption.count(300); seed++) {

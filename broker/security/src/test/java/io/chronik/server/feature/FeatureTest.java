@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -123,16 +122,14 @@ class FeatureTest {
 
             assertThat(send(client).throttleTimeMs()).isEqualTo(123);
 
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(events).contains("topic exists", "load 0"));
+            await().untilAsserted(() -> assertThat(events).contains("topic exists", "load 0"));
         }
         assertThat(events).containsOnlyOnce("coordinator built", "coordinator shut down");
 
         // After a restart, the existing topic is reason enough.
         events.clear();
         try (var _ = start(cluster(), probe("a").contributing())) {
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(events).contains("load 0"));
+            await().untilAsserted(() -> assertThat(events).contains("load 0"));
         }
     }
 

@@ -31,12 +31,12 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a real node with one [FaultyFeature] for each point at which a node calls a feature.
-@Timeout(120)
+@Tag("slow")
 class OptionalFeatureTest {
     private static final List<String> OWN_WORK = List.of(
             "settings enabled configure install prepare start routes listener lane timer worker periodic".split(" "));
@@ -120,7 +120,7 @@ class OptionalFeatureTest {
 
     private static void assertDisabled(Node node, String point, String cause) {
         String message = "the feature " + point + " has failed and is disabled on this node: java.lang." + cause;
-        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().pollDelay(Duration.ZERO).untilAsserted(() -> {
             String findings = node.context().node().health().findings().toString();
             String metrics = get(node, "/metrics");
             String http = get(node, "/v1/" + point);

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CollectorTest {
@@ -252,6 +253,7 @@ class CollectorTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingInUseOrInFlightIsDeletedAndAllElseIs() {
         for (int seed = 0; seed < 60 * Integer.getInteger("test.scale", 1); seed++) new History(seed).run();
     }

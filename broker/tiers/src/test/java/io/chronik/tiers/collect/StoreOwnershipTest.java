@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -230,6 +231,7 @@ class StoreOwnershipTest {
 
     /// Requests are lost before and after their effect, and arrive minutes late, while controllers change.
     @Test
+    @Tag("slow")
     void faultsNeverLockOutALoneClusterOrLetTwoCopiesSweepTheSameGeneration() {
         for (int seed = 0; seed < 100 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks, repairs, merges and imports, as a copier runs them.
@@ -133,6 +134,7 @@ class UpkeepTest extends CopyingNode {
     }
 
     @Test
+    @Tag("slow")
     void aDayOfAQuietPartitionIsAFewObjectsAndEveryEarlierStateStaysReadable() {
         // Given
         log = TestSettings.segmentBytes(1 << 20);

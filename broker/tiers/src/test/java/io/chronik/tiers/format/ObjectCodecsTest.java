@@ -70,7 +70,7 @@ class ObjectCodecsTest {
     @ParameterizedTest
     @MethodSource("forms")
     void theSampleOfVersionOneIsReadAndWritten(Form form) throws IOException {
-        Path golden = Path.of("src/test/resources/format/version-1." + form.name + ".base64");
+        Path golden = Path.of("../../broker/tiers/src/test/resources/format/version-1." + form.name + ".base64");
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.createDirectories(golden.getParent());
             Files.writeString(

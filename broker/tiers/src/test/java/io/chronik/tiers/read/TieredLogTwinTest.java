@@ -15,10 +15,12 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A tiered log answers as a log that has kept everything. `-Dtest.scale=N` runs more seeds.
+@Tag("slow")
 class TieredLogTwinTest {
     static LongStream seeds() {
         return LongStream.range(0, 30 * Long.getLong("test.scale", 1));

@@ -31,11 +31,13 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two real nodes in the test's process. The first has a store and is the only voter; the second lacks the setting.
 /// Requests go to the second, so that the local figures come from a peer.
+@Tag("slow")
 class StorageStatusTest {
 
     @Test
@@ -95,7 +97,6 @@ class StorageStatusTest {
                 "chronik.http.listener=127.0.0.1:0",
                 "chronik.balancer.enable=false",
                 "chronik.storage.upload.interval.ms=100",
-                "chronik.storage.disk.percent=100",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found=true");
         cluster.set(
@@ -114,10 +115,6 @@ class StorageStatusTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
-                .pollDelay(Duration.ZERO)
-                .ignoreExceptions()
-                .untilAsserted(assertion);
+        Awaitility.await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(assertion);
     }
 }

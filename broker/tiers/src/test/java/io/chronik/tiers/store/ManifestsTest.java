@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ManifestsTest implements Stores {
@@ -124,6 +125,7 @@ class ManifestsTest implements Stores {
     }
 
     @Test
+    @Tag("slow")
     void aMillionSegmentsTakeLessThan200BytesOfHeapEach() {
         // Given
         int pageCount = 1_000;

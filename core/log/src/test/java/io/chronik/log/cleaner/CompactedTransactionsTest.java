@@ -37,6 +37,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What compaction leaves of transactions: readers of committed records get the newest committed value of each key,
@@ -289,6 +290,7 @@ class CompactedTransactionsTest {
     }
 
     @Test
+    @Tag("slow")
     void theyAlsoStayWhenAPassMapsOnlySomeOfTheKeys() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             setUp();

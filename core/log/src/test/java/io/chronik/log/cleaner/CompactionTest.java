@@ -36,6 +36,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -371,6 +372,7 @@ class CompactionTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesAPowerCutAtEveryStep() throws IOException {
         for (int crashAt = 1; ; crashAt++) {
             for (int seed = 0; seed < 5; seed++) {

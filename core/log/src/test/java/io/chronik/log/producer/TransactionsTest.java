@@ -29,11 +29,13 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What a log knows of its transactions is what its batches say, whatever happened to it: compared with a
 /// [TransactionHistory] for ranges of all kinds, read as a consumer does.
+@Tag("slow")
 class TransactionsTest {
     private static final TopicIdPartition FOLLOWER =
             new TopicIdPartition(new Uuid(8, 8), new TopicPartition("follower", 0));

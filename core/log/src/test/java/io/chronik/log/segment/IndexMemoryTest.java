@@ -14,8 +14,10 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogSlice;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class IndexMemoryTest {
     private static final long LIMIT_BYTES = 8_000;
     private static final int BATCHES = 2_000;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -130,6 +131,7 @@ class OverlappedJournalTest {
     /// Long enough for the halves to be reused.
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void aPowerCutLosesNothingAcknowledgedAndLeavesNoDamage(int seed) throws IOException {
         // Given
         Random random = new Random(seed);

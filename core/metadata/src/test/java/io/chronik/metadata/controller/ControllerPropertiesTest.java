@@ -47,10 +47,12 @@ import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random lives of small clusters. Whatever happens to nodes and whatever is asked of the controller, after each
 /// decision the state is one that is safe to be in.
+@Tag("slow")
 class ControllerPropertiesTest {
     private static final int SEQUENCES = 2_000 * Integer.getInteger("test.scale", 1);
     private static final int STEPS = 40;

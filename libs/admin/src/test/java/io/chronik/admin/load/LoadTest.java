@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -233,6 +234,7 @@ class LoadTest {
     }
 
     @Test
+    @Tag("slow")
     void randomBytesLoadAsValidJsonOrAreRejected() throws IOException {
         Random random = new Random(1);
         int loaded = 0;

@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class BatchPiecesTest {
     /// The sizes let records and their lengths end around the ends of pieces.
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void everyReaderSeesTheRecordsThatWereWritten(int seed) {
         // Given
         Random random = new Random(seed);

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `-Dtest.scale=N` runs more cases.
+@Tag("slow")
 class FilterFuzzTest {
     private static final int SEEDS = 3_000 * Integer.getInteger("test.scale", 1);
     private static final List<String> PIECES = List.of(

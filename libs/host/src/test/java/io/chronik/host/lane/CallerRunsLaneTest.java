@@ -3,6 +3,7 @@ package io.chronik.host.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Lane;
+import io.chronik.harness.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -49,7 +50,7 @@ class CallerRunsLaneTest {
         });
 
         // Then
-        assertThat(last.get(60, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+        assertThat(last.get(Deadline.ms(), TimeUnit.MILLISECONDS)).isNotSameAs(Thread.currentThread());
         assertThat(events).isEqualTo(IntStream.range(0, 1000).boxed().toList());
     }
 
@@ -76,7 +77,7 @@ class CallerRunsLaneTest {
         lane.execute(() -> counted.complete(total[0]));
 
         // Then
-        assertThat(counted.get(60, TimeUnit.SECONDS)).isEqualTo(next.length * perThread);
+        assertThat(counted.get(Deadline.ms(), TimeUnit.MILLISECONDS)).isEqualTo(next.length * perThread);
         assertThat(next).containsOnly(perThread);
     }
 

@@ -2,12 +2,11 @@ package io.chronik.host.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.chronik.harness.Deadline;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class LanesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void periodicTasksGoOnDuringALongOne() {
@@ -18,11 +17,11 @@ class LanesTest {
                 begun.complete(null);
                 checked.join();
             });
-            assertThat(begun).succeedsWithin(PATIENCE);
+            assertThat(begun).succeedsWithin(Deadline.get());
 
             lanes.every(1, () -> checked.complete(null));
 
-            assertThat(checked).succeedsWithin(PATIENCE);
+            assertThat(checked).succeedsWithin(Deadline.get());
         } finally {
             checked.complete(null);
         }

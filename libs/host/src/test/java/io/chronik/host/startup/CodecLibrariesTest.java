@@ -1,7 +1,7 @@
 package io.chronik.host.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ class CodecLibrariesTest {
                 .map(mount -> Path.of(mount[1]))
                 .filter(Files::isWritable)
                 .findFirst();
-        assumeThat(noexec).isPresent();
+        assumeTrue(noexec.isPresent(), "needs a writable tmpfs that is mounted noexec");
 
         // Then
         assertThat(CodecLibraries.firstThatRuns(List.of(noexec.orElseThrow()))).isEmpty();

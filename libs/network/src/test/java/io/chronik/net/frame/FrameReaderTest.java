@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FrameReaderTest {
@@ -39,6 +40,7 @@ class FrameReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void framesAreTheSameHoweverTheStreamIsCut() throws Exception {
         int[] sizes = {1, 70_000, 3, 5_000, 40_000, 2};
         Random random = new Random(5);

@@ -4,6 +4,7 @@ import static io.chronik.objectstore.StoreContract.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.objectstore.StoreFailure.Kind;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +61,7 @@ class StalledRequestTest {
         requests.close();
 
         assertThat(failureOf(stalled)).hasMessageContaining("closed");
-        assertThat(interrupted).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(false);
+        assertThat(interrupted).succeedsWithin(Deadline.get()).isEqualTo(false);
         assertThat(failureOf(requests.execute("start", _ -> {}))).hasMessageContaining("closed");
     }
 }

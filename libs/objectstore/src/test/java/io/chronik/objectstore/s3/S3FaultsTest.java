@@ -42,12 +42,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The S3 store against scripted responses.
+@Tag("slow")
 class S3FaultsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration SHORT = Duration.ofMillis(300);
@@ -250,7 +252,7 @@ class S3FaultsTest {
     void manyReadsWaitAtOnceAndCloseFailsThemAll() {
         List<CompletableFuture<byte[]>> reads =
                 IntStream.range(0, 128).mapToObj(i -> store.get("key" + i)).toList();
-        await().atMost(LONG).until(() -> server.calls().size() == 128);
+        await().until(() -> server.calls().size() == 128);
 
         store.close();
 
@@ -355,8 +357,7 @@ class S3FaultsTest {
             };
         });
         // On a busy machine, the first attempts time out before they have begun.
-        await().atMost(LONG)
-                .until(() -> failureOf(impatient.put("key", endless)).kind() == Kind.TIMEOUT && opens.get() > 0);
+        await().until(() -> failureOf(impatient.put("key", endless)).kind() == Kind.TIMEOUT && opens.get() > 0);
         assertThat(closed).succeedsWithin(LONG);
     }
 

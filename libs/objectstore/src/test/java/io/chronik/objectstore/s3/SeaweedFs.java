@@ -176,7 +176,6 @@ public final class SeaweedFs implements AutoCloseable {
                         .build();
                 ObjectStore store = open("ready")) {
             await("SeaweedFS, whose log is " + log)
-                    .atMost(Duration.ofMinutes(2))
                     .pollInSameThread()
                     .failFast(
                             "SeaweedFS has exited; see " + log,

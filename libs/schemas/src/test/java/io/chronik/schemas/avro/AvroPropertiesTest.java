@@ -30,9 +30,11 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares this package with Apache Avro's own checker, reader and writers, on generated schemas and values.
+@Tag("slow")
 class AvroPropertiesTest {
     private static final GenericData DATA = new GenericData().setFastReaderEnabled(false);
 

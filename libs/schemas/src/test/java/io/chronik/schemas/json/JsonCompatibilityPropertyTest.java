@@ -14,6 +14,7 @@ import com.networknt.schema.SpecificationVersion;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.ParsedSchema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `-Dtest.scale=100` runs a hundred times as many seeds.
@@ -23,6 +24,7 @@ class JsonCompatibilityPropertyTest {
     /// The exceptions are exactly the changes that are accepted with a warning: a newly required property that has a
     /// default, and branches of `oneOf` that may overlap.
     @Test
+    @Tag("slow")
     void aSchemaThatIsBackwardCompatibleWithoutWarningsAcceptsAllOldData() throws Exception {
         int seeds = 1_000 * SCALE;
         int acceptedChanges = 0;

@@ -16,11 +16,13 @@ import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.Strictness;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Without its limit, each case overflows the stack or takes very long. The timeout only ends such a run.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class JsonSchemaLimitsTest {
     @Test
     void nestingIsLimitedInSchemasAndPayloads() throws Exception {

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the verdicts on random changes of a schema with what protobuf-java makes of the old schema's data.
+@Tag("slow")
 class ProtobufEvolutionTest {
     private static final List<String> TYPES = List.of(
             "int32",

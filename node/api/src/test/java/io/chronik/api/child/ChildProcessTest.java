@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.protocol.Failure;
 import java.io.DataInputStream;
@@ -16,11 +17,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class ChildProcessTest {
     private static final ChildProtocol<Text, Text> PROTOCOL = new ChildProtocol<>(Text.class, Text.class);
 
@@ -152,7 +155,7 @@ class ChildProcessTest {
             out.close();
 
             // Then
-            assertThat(child.waitFor(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(child.waitFor(Deadline.ms(), TimeUnit.MILLISECONDS)).isTrue();
             assertThat(directory.resolve("closed")).doesNotExist();
             assertThat(Files.exists(directory.resolve("started"))).isEqualTo(!state.equals("locked"));
         } finally {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.api.memory.ProcessBudget.Explicit;
-import java.time.Duration;
+import io.chronik.harness.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -102,7 +102,7 @@ class ChildMemoryTest {
             bytesOfEach.set(320L << 20);
 
             // Then
-            assertThat(killedAt).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(960L);
+            assertThat(killedAt).succeedsWithin(Deadline.get()).isEqualTo(960L);
         }
         assertThat(ended).isEmpty();
     }

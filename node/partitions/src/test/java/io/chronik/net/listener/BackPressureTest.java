@@ -30,11 +30,13 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Order of replies, and what a connection may pile up.
 @ExtendWith(NoLeaks.class)
+@Tag("slow")
 class BackPressureTest {
     private static final ApiVersionsRequest PING = new ApiVersionsRequest.Builder((short) 0).build();
 

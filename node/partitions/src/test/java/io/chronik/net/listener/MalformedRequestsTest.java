@@ -16,9 +16,11 @@ import java.util.Set;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// B03-B07: whatever bytes come in a frame, the connection answers or ends, and nothing else is disturbed.
+@Tag("slow")
 class MalformedRequestsTest {
     private static final List<Sample> CORPUS = RequestCorpus.all();
 

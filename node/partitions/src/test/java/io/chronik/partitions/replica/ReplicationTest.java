@@ -3,6 +3,7 @@ package io.chronik.partitions.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class ReplicationTest {
 
     private static void allCommitted(List<CompletableFuture<AppendOutcome>> appends) throws Exception {
         for (var append : appends) {
-            assertThat(append.get(20, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Committed.class);
+            assertThat(append.get(Deadline.ms(), TimeUnit.MILLISECONDS)).isInstanceOf(AppendOutcome.Committed.class);
         }
     }
 
@@ -74,7 +75,7 @@ class ReplicationTest {
         cluster.create(0, 2);
         allCommitted(List.of(cluster.append(1, 0, Acks.ALL, "kept")));
         cluster.network.cutOff(1);
-        assertThat(cluster.append(1, 0, Acks.LEADER, "lost", "lost too").get(20, TimeUnit.SECONDS))
+        assertThat(cluster.append(1, 0, Acks.LEADER, "lost", "lost too").get(Deadline.ms(), TimeUnit.MILLISECONDS))
                 .isInstanceOf(AppendOutcome.Committed.class);
 
         // When
@@ -123,7 +124,7 @@ class ReplicationTest {
             leader = 1 + round % 3;
             cluster.elect(0, leader, 1, 2, 3);
         }
-        for (var append : acknowledged) append.get(20, TimeUnit.SECONDS);
+        for (var append : acknowledged) append.get(Deadline.ms(), TimeUnit.MILLISECONDS);
         allCommitted(List.of(cluster.append(leader, 0, Acks.ALL, "last")));
 
         // Then

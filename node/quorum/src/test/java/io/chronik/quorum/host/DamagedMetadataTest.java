@@ -15,7 +15,6 @@ import io.chronik.quorum.transport.RaftPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DamagedMetadataTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOT = ".checkpoint";
     private static final String VOTE = "quorum-state";
@@ -78,8 +78,7 @@ class DamagedMetadataTest {
                         timers);
                 assertThat(refetch.attempt(_ -> CompletableFuture.failedStage(new DisconnectException())))
                         .isEmpty();
-                assertThat(await().atMost(SOON)
-                                .until(
+                assertThat(await().until(
                                         () -> refetch.attempt(address -> OlderDiskTest.ask(cluster, address)),
                                         Optional::isPresent))
                         .contains(victim.identity);
@@ -103,7 +102,7 @@ class DamagedMetadataTest {
                 // When
                 for (Member member : cluster.members()) {
                     member.host.files().verify();
-                    await().atMost(SOON).until(() -> !member.host.files().isDamaged());
+                    await().until(() -> !member.host.files().isDamaged());
                     assertThat(new QuorumStateFile(new FileDisk(), member.directory.quorumState()).rank())
                             .isPositive();
                 }

@@ -12,11 +12,11 @@ import io.chronik.quorum.directory.StaleDiskCheck;
 import io.chronik.quorum.host.RaftCluster.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A voter whose disk is set back to an earlier state.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OlderDiskTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     @TempDir
     Path root;
@@ -47,7 +47,7 @@ class OlderDiskTest {
             // Then
             assertThat(identity.directoryId()).isNotEqualTo(voter.identity.directoryId());
             Member fresh = cluster.start(voter.id, false);
-            await().atMost(SOON).until(fresh.directory::wasVoter);
+            await().until(fresh.directory::wasVoter);
             cluster.awaitEqualDigests();
             assertThat(QuorumRequests.describe(cluster.leader()).currentVoters())
                     .anySatisfy(state -> assertThat(state.replicaDirectoryId()).isEqualTo(identity.directoryId()));
@@ -99,13 +99,12 @@ class OlderDiskTest {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             cluster.awaitEqualDigests();
 
-            await().atMost(SOON)
-                    .until(() -> cluster.members().stream()
-                                    .map(member -> ask(cluster, RaftCluster.address(member.id))
-                                            .join())
-                                    .filter(StaleDiskCheck::isFromLeader)
-                                    .count()
-                            == 1);
+            await().until(() -> cluster.members().stream()
+                            .map(member ->
+                                    ask(cluster, RaftCluster.address(member.id)).join())
+                            .filter(StaleDiskCheck::isFromLeader)
+                            .count()
+                    == 1);
         }
     }
 
@@ -142,9 +141,8 @@ class OlderDiskTest {
         for (int i = 0; i < 20; i++) cluster.leader().set("key-" + i, "value").join();
         cluster.awaitEqualDigests();
         long end = cluster.member(voter.id).host.appliedIndex() + 1;
-        await().atMost(SOON)
-                .until(() -> QuorumRequests.describe(cluster.leader()).currentVoters().stream()
-                        .anyMatch(state -> state.replicaId() == voter.id && state.logEndOffset() >= end));
+        await().until(() -> QuorumRequests.describe(cluster.leader()).currentVoters().stream()
+                .anyMatch(state -> state.replicaId() == voter.id && state.logEndOffset() >= end));
         cluster.stop(voter.id);
         delete(disk);
         copy(backup, disk);

@@ -4,13 +4,13 @@ import static org.apache.kafka.common.internals.Topic.CLUSTER_METADATA_TOPIC_PAR
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.quorum.RaftSettings;
 import io.chronik.quorum.host.RaftCluster.Member;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +28,7 @@ import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.server.common.KRaftVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Messages and start orders at which Kafka's Raft client throws. Closing a [RaftCluster] fails the test if a node had
 /// a fatal failure.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class PeerMessagesTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     @TempDir
     Path root;
@@ -79,9 +80,9 @@ class PeerMessagesTest {
             Member empty = cluster.start(leader, true, List.of(RaftCluster.socketAddress(followers.getFirst().id)));
 
             // Then
-            await().atMost(SOON).until(() -> cluster.wire.sent(ApiKeys.FETCH) > askedBefore + 2);
+            await().until(() -> cluster.wire.sent(ApiKeys.FETCH) > askedBefore + 2);
             cluster.restart(followers.getLast().id);
-            await().atMost(SOON).until(empty.directory::wasVoter);
+            await().until(empty.directory::wasVoter);
             cluster.awaitEqualDigests();
         }
     }
@@ -119,7 +120,7 @@ class PeerMessagesTest {
 
             // Then
             assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.BROKER_NOT_AVAILABLE);
-            assertThat(leader.set("key", "value")).succeedsWithin(SOON);
+            assertThat(leader.set("key", "value")).succeedsWithin(Deadline.get());
             assertThat(leader.epoch()).isEqualTo(epoch);
         }
     }
@@ -148,7 +149,7 @@ class PeerMessagesTest {
 
             // Then
             assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.BROKER_NOT_AVAILABLE);
-            assertThat(cluster.leader().set("key", "value")).succeedsWithin(SOON);
+            assertThat(cluster.leader().set("key", "value")).succeedsWithin(Deadline.get());
         }
     }
 
@@ -162,11 +163,11 @@ class PeerMessagesTest {
 
             // Then
             assertThat(response.toCompletableFuture())
-                    .failsWithin(SOON)
+                    .failsWithin(Deadline.get())
                     .withThrowableThat()
                     .withCauseInstanceOf(InvalidRequestException.class)
                     .withMessageContaining("controller.listener.names");
-            assertThat(cluster.leader().set("key", "value")).succeedsWithin(SOON);
+            assertThat(cluster.leader().set("key", "value")).succeedsWithin(Deadline.get());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.quorum.host;
 
+import io.chronik.harness.Deadline;
 import io.chronik.quorum.host.RaftCluster.Member;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +86,7 @@ final class QuorumRequests {
         return member.host
                 .handle(RaftWire.LISTENER, api.latestVersion(), request)
                 .toCompletableFuture()
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS)
                 .join();
     }
 }

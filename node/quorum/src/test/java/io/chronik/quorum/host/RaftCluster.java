@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.metadata.ClusterImage;
@@ -48,6 +49,7 @@ final class RaftCluster implements AutoCloseable {
     private final Path root;
     private final RaftSettings.Sizes sizes;
     private final Map<Integer, Member> members = new TreeMap<>();
+    private RaftSettings.Times times = TIMES;
     /// Who votes from the first entry on, beside the founder.
     private List<BootstrapNode> firstVoters = List.of();
     /// Members that are dead to the world, and how far their threads are with their end.
@@ -64,22 +66,34 @@ final class RaftCluster implements AutoCloseable {
     }
 
     static RaftCluster of(Path root, int count, RaftSettings.Sizes sizes) {
-        RaftCluster cluster = listed(root, count, sizes);
+        return listed(root, count, sizes).registerAll(count);
+    }
+
+    private RaftCluster registerAll(int count) {
         int[] all = IntStream.rangeClosed(1, count).toArray();
-        for (int id : all) cluster.leader().register(id).join();
-        cluster.awaitVoters(all);
-        return cluster;
+        for (int id : all) leader().register(id).join();
+        awaitVoters(all);
+        return this;
     }
 
     /// As nodes do that are started with one list: all vote from the first entry on. Nothing more has happened yet.
     static RaftCluster listed(Path root, int count, RaftSettings.Sizes sizes) {
-        RaftCluster cluster = new RaftCluster(root, sizes);
-        cluster.firstVoters = IntStream.rangeClosed(2, count)
-                .mapToObj(id ->
-                        new BootstrapNode(id, new MetadataDirectory(cluster.directory(id)).directoryId(), address(id)))
+        return new RaftCluster(root, sizes).startListed(count);
+    }
+
+    private RaftCluster startListed(int count) {
+        firstVoters = IntStream.rangeClosed(2, count)
+                .mapToObj(id -> new BootstrapNode(id, new MetadataDirectory(directory(id)).directoryId(), address(id)))
                 .toList();
-        for (int id = 1; id <= count; id++) cluster.start(id, true);
-        return cluster;
+        for (int id = 1; id <= count; id++) start(id, true);
+        return this;
+    }
+
+    /// `count` voters whose followers wait an hour for a silent leader.
+    static RaftCluster patient(Path root, int count) {
+        RaftCluster cluster = new RaftCluster(root, RaftSettings.Sizes.DEFAULT);
+        cluster.times = new RaftSettings.Times(0, 300, 100, 3_600_000, 200, 1_000, 20);
+        return cluster.startListed(count).registerAll(count);
     }
 
     static HostPort address(int id) {
@@ -110,12 +124,10 @@ final class RaftCluster implements AutoCloseable {
     /// The member that leads and knows it.
     Member leader() {
         AtomicReference<Member> found = new AtomicReference<>();
-        await().pollInterval(Duration.ofMillis(2))
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> {
-                    members().stream().filter(Member::leads).findFirst().ifPresent(found::set);
-                    return found.get() != null;
-                });
+        await().pollInterval(Duration.ofMillis(2)).until(() -> {
+            members().stream().filter(Member::leads).findFirst().ifPresent(found::set);
+            return found.get() != null;
+        });
         return requireNonNull(found.get());
     }
 
@@ -127,7 +139,6 @@ final class RaftCluster implements AutoCloseable {
     void awaitVoters(int... ids) {
         for (Member member : members()) {
             await().pollInterval(Duration.ofMillis(5))
-                    .atMost(Duration.ofSeconds(20))
                     .until(() -> IntStream.range(1, 10)
                             .allMatch(id -> member.host.voterAddress(id).isPresent()
                                     == IntStream.of(ids).anyMatch(wanted -> wanted == id)));
@@ -138,7 +149,7 @@ final class RaftCluster implements AutoCloseable {
     String awaitEqualDigests() {
         long index = leader().set("the.end", "1").join();
         for (Member member : members()) {
-            assertThat(member.host.applied(index)).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(member.host.applied(index)).succeedsWithin(Deadline.get());
         }
         List<String> digests = members().stream()
                 .map(member -> ImageDigest.of(member.image()))
@@ -224,7 +235,8 @@ final class RaftCluster implements AutoCloseable {
             this.id = id;
             this.channel = wire.channel(address(id));
             this.directory = new MetadataDirectory(directory(id));
-            RaftSettings settings = settings(id).withSizes(sizes).withBootstrap(bootstrap, joins);
+            RaftSettings settings =
+                    settings(id).withTimes(times).withSizes(sizes).withBootstrap(bootstrap, joins);
             this.identity = directory
                     .identity(id)
                     .orElseGet(() -> id == FOUNDER

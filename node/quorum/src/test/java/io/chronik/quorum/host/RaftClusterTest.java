@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.quorum.MetadataLog;
 import io.chronik.quorum.RaftSettings;
 import io.chronik.quorum.host.RaftCluster.Member;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,8 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The metadata quorum of several nodes, in one process.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class RaftClusterTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     @TempDir
     Path root;
@@ -38,7 +40,7 @@ class RaftClusterTest {
             Member leader = cluster.leader();
             List<CompletableFuture<Long>> proposals = new ArrayList<>();
             for (int i = 0; i < 100; i++) proposals.add(leader.set("key-" + i, "value"));
-            proposals.forEach(proposal -> assertThat(proposal).succeedsWithin(SOON));
+            proposals.forEach(proposal -> assertThat(proposal).succeedsWithin(Deadline.get()));
 
             // Then
             cluster.awaitEqualDigests();
@@ -55,13 +57,13 @@ class RaftClusterTest {
             // Given
             Member founder = cluster.leader();
             assertThat(founder.id).isEqualTo(1);
-            assertThat(founder.set("first", "1")).succeedsWithin(SOON);
+            assertThat(founder.set("first", "1")).succeedsWithin(Deadline.get());
 
             // When: nothing has happened yet but that the cluster is there
             cluster.kill(1);
 
             // Then
-            assertThat(cluster.leader().set("second", "2")).succeedsWithin(SOON);
+            assertThat(cluster.leader().set("second", "2")).succeedsWithin(Deadline.get());
             cluster.restart(1);
             cluster.awaitVoters(1, 2, 3);
             cluster.awaitEqualDigests();
@@ -73,7 +75,7 @@ class RaftClusterTest {
     void everyMemberKnowsTheVotersInItsLog() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             for (Member member : cluster.members()) {
-                await().atMost(SOON).untilAsserted(() -> {
+                await().untilAsserted(() -> {
                     assertThat(member.host.position().voters()).containsExactlyInAnyOrder(1, 2, 3);
                     assertThat(member.host.position().votes()).isTrue();
                 });
@@ -88,7 +90,10 @@ class RaftClusterTest {
             CompletableFuture<Long> refused = cluster.followers().getFirst().set("key", "value");
 
             // Then
-            assertThat(refused).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(NotControllerException.class);
+            assertThat(refused)
+                    .failsWithin(Deadline.get())
+                    .withThrowableThat()
+                    .withCauseInstanceOf(NotControllerException.class);
         }
     }
 
@@ -100,7 +105,7 @@ class RaftClusterTest {
                     .isInstanceOf(PolicyViolationException.class);
 
             // Then
-            assertThat(cluster.leader().set("key", "value")).succeedsWithin(SOON);
+            assertThat(cluster.leader().set("key", "value")).succeedsWithin(Deadline.get());
         }
     }
 
@@ -112,8 +117,8 @@ class RaftClusterTest {
             CompletableFuture<Long> small = cluster.leader().set("small", "value");
 
             // Then
-            assertThat(large).succeedsWithin(SOON);
-            assertThat(small).succeedsWithin(SOON);
+            assertThat(large).succeedsWithin(Deadline.get());
+            assertThat(small).succeedsWithin(Deadline.get());
             cluster.awaitEqualDigests();
         }
     }
@@ -128,10 +133,10 @@ class RaftClusterTest {
 
             // Then
             assertThat(refused)
-                    .failsWithin(SOON)
+                    .failsWithin(Deadline.get())
                     .withThrowableThat()
                     .withCauseInstanceOf(InvalidRequestException.class);
-            assertThat(cluster.leader().set("key", "value")).succeedsWithin(SOON);
+            assertThat(cluster.leader().set("key", "value")).succeedsWithin(Deadline.get());
         }
     }
 
@@ -144,15 +149,15 @@ class RaftClusterTest {
 
             // Then
             for (Member member : cluster.members()) {
-                assertThat(member.host.applied(highWatermark - 1)).succeedsWithin(SOON);
+                assertThat(member.host.applied(highWatermark - 1)).succeedsWithin(Deadline.get());
             }
         }
     }
 
+    /// Only the closed connections can start an election here. `FailoverTest` measures how long it takes.
     @Test
-    void aKilledLeaderIsReplacedAtOnce() {
-        try (RaftCluster cluster = RaftCluster.of(root, 3)) {
-            List<Long> tookMs = new ArrayList<>();
+    void aKilledLeaderIsReplacedWithoutWaitingForATimeout() {
+        try (RaftCluster cluster = RaftCluster.patient(root, 3)) {
             for (int round = 0; round < 6; round++) {
                 // Given
                 cluster.awaitEqualDigests();
@@ -160,19 +165,14 @@ class RaftClusterTest {
                 int epoch = leader.epoch();
 
                 // When
-                long startNs = System.nanoTime();
                 cluster.kill(leader.id);
                 Member next = cluster.leader();
 
                 // Then
-                tookMs.add(Duration.ofNanos(System.nanoTime() - startNs).toMillis());
                 assertThat(next.epoch()).isGreaterThan(epoch);
                 cluster.awaitEqualDigests();
                 cluster.restart(leader.id);
             }
-            // One round may meet a pause of the machine; silence would take a second each time.
-            tookMs.sort(null);
-            assertThat(tookMs.get(tookMs.size() / 2)).as("of %s", tookMs).isLessThan(300);
             cluster.awaitEqualDigests();
         }
     }
@@ -289,7 +289,7 @@ class RaftClusterTest {
             String big = "v".repeat(8 << 10);
             for (int i = 0; i < 60; i++) cluster.leader().set("key-" + i, big).join();
             Member leader = cluster.leader();
-            await().atMost(SOON).until(() -> !files(leader).contains("00000000000000000000.log"));
+            await().until(() -> !files(leader).contains("00000000000000000000.log"));
 
             // When
             cluster.restart(behind.id);
@@ -305,7 +305,7 @@ class RaftClusterTest {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // Given
             Member removed = cluster.followers().getLast();
-            await().atMost(SOON).until(removed.directory::wasVoter);
+            await().until(removed.directory::wasVoter);
 
             // When
             assertThat(QuorumRequests.remove(cluster.leader(), removed)).isEqualTo(Errors.NONE);
@@ -321,9 +321,7 @@ class RaftClusterTest {
             cluster.restart(removed.id);
             int joins = cluster.wire.sent(ApiKeys.ADD_RAFT_VOTER);
             cluster.awaitEqualDigests();
-            await().during(Duration.ofMillis(1_500))
-                    .atMost(SOON)
-                    .until(() -> cluster.wire.sent(ApiKeys.ADD_RAFT_VOTER) == joins);
+            await().during(Duration.ofMillis(1_500)).until(() -> cluster.wire.sent(ApiKeys.ADD_RAFT_VOTER) == joins);
             cluster.awaitVoters(expected);
         }
     }
@@ -342,7 +340,7 @@ class RaftClusterTest {
             Member fresh = cluster.start(lost.id, false);
 
             // Then
-            await().atMost(SOON).until(fresh.directory::wasVoter);
+            await().until(fresh.directory::wasVoter);
             cluster.awaitVoters(1, 2, 3);
             cluster.awaitEqualDigests();
         }
@@ -380,7 +378,7 @@ class RaftClusterTest {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // Given
             Member left = cluster.followers().getFirst();
-            await().atMost(SOON).until(() -> left.host.missingController().isEmpty());
+            await().until(() -> left.host.missingController().isEmpty());
 
             // When
             List<Member> others =
@@ -388,7 +386,7 @@ class RaftClusterTest {
             for (Member other : others) cluster.kill(other.id);
 
             // Then
-            await().atMost(SOON).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 String reason = left.host.missingController().orElse("");
                 for (Member other : others)
                     assertThat(reason)

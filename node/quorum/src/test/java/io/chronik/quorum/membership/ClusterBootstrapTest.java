@@ -3,6 +3,7 @@ package io.chronik.quorum.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import io.chronik.host.config.DynamicQuorum;
 import io.chronik.host.config.HostPort;
 import io.chronik.quorum.NodeIdentity;
@@ -163,7 +164,7 @@ class ClusterBootstrapTest {
     }
 
     private static NodeIdentity identity(CompletableFuture<NodeIdentity> node) {
-        return node.orTimeout(20, TimeUnit.SECONDS).join();
+        return node.orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS).join();
     }
 
     private Path directory(int id) {

@@ -2,6 +2,7 @@ package io.chronik.quorum.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.net.peer.PeerConnection.Reason;
@@ -9,7 +10,6 @@ import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.net.peer.ScriptedPeers;
 import io.chronik.quorum.ScriptedLog;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
@@ -36,7 +36,6 @@ import org.apache.kafka.raft.RaftResponse;
 import org.junit.jupiter.api.Test;
 
 class PeerRaftChannelTest {
-    private static final Duration SOON = Duration.ofSeconds(5);
     private static final Node LEADER = new Node(2, "host-2", 9093);
 
     private final ScriptedPeers peers = new ScriptedPeers(new VirtualTime().lane());
@@ -120,7 +119,10 @@ class PeerRaftChannelTest {
         at(LEADER).breakOff(Reason.CLOSED_BY_PEER);
 
         // Then
-        assertThat(answer).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(DisconnectException.class);
+        assertThat(answer)
+                .failsWithin(Deadline.get())
+                .withThrowableThat()
+                .withCauseInstanceOf(DisconnectException.class);
     }
 
     @Test

@@ -32,13 +32,13 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What clients do that are slow, silent, too many, or speak TLS where there is none and the reverse.
-@Timeout(30)
 @ExtendWith(NoLeaks.class)
+@Tag("slow")
 class HttpPortTest {
     private static final long LONG_MS = 600_000;
     private static final long SHORT_MS = 50;

@@ -43,12 +43,12 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who comes into a listener that speaks TLS, and what is said of those who do not.
-@Timeout(60)
+@Tag("slow")
 class EncryptedListenerTest {
     private static final int MAX_STRANGERS = 10;
     private static final String LISTENER = "ENCRYPTED";

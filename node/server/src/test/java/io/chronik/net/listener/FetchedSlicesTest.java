@@ -53,12 +53,14 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Fetch replies made of log slices: bytes arrive exactly, and every slice is closed exactly once.
 @ExtendWith(NoLeaks.class)
+@Tag("slow")
 class FetchedSlicesTest {
     private static final FetchRequest FETCH = new FetchRequest(new FetchRequestData(), (short) 12);
     private static final int FILE_BYTES = 4 << 20;

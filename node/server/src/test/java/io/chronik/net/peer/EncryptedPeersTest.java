@@ -38,11 +38,11 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Nodes know each other by their certificates.
-@Timeout(60)
+@Tag("slow")
 class EncryptedPeersTest {
     private final EventLoops loops = EventLoops.start(2);
     private final SocketServer server = new SocketServer(loops, NetworkSettings.defaults(), NetworkMeter.NONE);

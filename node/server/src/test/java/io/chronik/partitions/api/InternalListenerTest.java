@@ -38,11 +38,13 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Nodes and clients have different listeners, and neither gets what is the other's.
+@Tag("slow")
 class InternalListenerTest {
     private final EventLoops loops = EventLoops.start(2);
     private final List<SocketServer> servers = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.chronik.server.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,20 +11,19 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /// A real process with a real sentinel; what stops it is a signal.
 @EnabledOnOs(OS.LINUX)
-@Timeout(60)
+@Tag("slow")
 class SentinelTest {
     private static final int END_OF_STREAM = -1;
 
@@ -132,7 +132,7 @@ class SentinelTest {
         process.destroyForcibly();
 
         // Then
-        sentinel.onExit().get(20, TimeUnit.SECONDS);
+        sentinel.onExit().get(Deadline.ms(), TimeUnit.MILLISECONDS);
     }
 
     @Test
@@ -150,7 +150,6 @@ class SentinelTest {
 
     private ProcessHandle sentinel() {
         return Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
                 .until(() -> process.children().filter(ProcessHandle::isAlive).toList(), found -> found.size() == 1)
                 .getFirst();
     }

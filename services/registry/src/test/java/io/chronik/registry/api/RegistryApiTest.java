@@ -12,6 +12,7 @@ import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a transcript cannot show: large requests, records, caches, and properties of all routes.
@@ -135,6 +136,7 @@ class RegistryApiTest {
     }
 
     @Test
+    @Tag("slow")
     void aListThatRepeatsALargeSchemaMustBeReadInPages() {
         // Given
         ObjectNode large = InMemoryRegistry.body(

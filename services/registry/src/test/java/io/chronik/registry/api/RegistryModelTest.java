@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Sends random requests, and checks what must hold after any sequence of them. `-Dtest.scale=N` runs more seeds.
+@Tag("slow")
 class RegistryModelTest {
     private static final int STEPS = 300;
     private static final List<String> SUBJECTS = List.of("a", "b", "c", ":.test:a", ":.test:b");

@@ -3,14 +3,13 @@ package io.chronik.registry.validation;
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.chronik.harness.Deadline;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class ValidationWorkersTest {
-    private static final Duration EVENTUALLY = Duration.ofSeconds(60);
 
     private final CompletableFuture<Boolean> slowPayload = new CompletableFuture<>();
 
@@ -19,7 +18,7 @@ class ValidationWorkersTest {
         try (ValidationWorkers workers = new ValidationWorkers("test-", 2)) {
             for (int i = 0; i < 5; i++) workers.of(1).execute(slowPayload::join);
 
-            assertThat(runAsync(() -> {}, workers.of(2))).succeedsWithin(EVENTUALLY);
+            assertThat(runAsync(() -> {}, workers.of(2))).succeedsWithin(Deadline.get());
         } finally {
             slowPayload.complete(true);
         }
@@ -39,7 +38,7 @@ class ValidationWorkersTest {
             slowPayload.complete(true);
 
             // Then
-            assertThat(last).succeedsWithin(EVENTUALLY);
+            assertThat(last).succeedsWithin(Deadline.get());
             assertThat(ran).containsExactly("first of 2", "second of 1", "third of 1");
         }
     }

@@ -29,12 +29,14 @@ import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each kind of file is damaged in an index of its own, whose topic is named after the kind.
+@Tag("slow")
 class DamagedIndexTest {
     private static final List<String> KINDS = List.of("cfs", "cfe", "si", "liv", "segments", "lock");
     private static final int KEYS = 30;

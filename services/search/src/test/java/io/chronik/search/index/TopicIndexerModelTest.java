@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.apache.lucene.index.DirectoryReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class TopicIndexerModelTest {
     Path directory;
 
     @Test
+    @Tag("slow")
     void indexEqualsTheLogAfterCrashesFailoversTruncationRetentionAndCompaction() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             try (History history = new History(seed, directory.resolve("seed-" + seed), seed % 2 == 0)) {

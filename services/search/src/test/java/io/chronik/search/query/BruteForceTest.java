@@ -23,9 +23,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares random sorts and aggregations with a plain computation over the same records.
+@Tag("slow")
 class BruteForceTest {
     private static final int RUNS = 16 * Integer.getInteger("test.scale", 1);
     private static final RandomOrders DATA = new RandomOrders(new Random(7), 11_000);

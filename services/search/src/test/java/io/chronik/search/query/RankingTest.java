@@ -31,10 +31,12 @@ import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.QueryBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares with a plain Lucene index of the paragraphs of the project's design pages.
+@Tag("slow")
 class RankingTest {
     @ParameterizedTest
     @ValueSource(strings = {"standard", "english"})

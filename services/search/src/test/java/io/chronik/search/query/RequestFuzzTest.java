@@ -15,9 +15,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Any request gets a result or a client error.
+@Tag("slow")
 class RequestFuzzTest {
     private static final int RUNS = 400 * Integer.getInteger("test.scale", 1);
     private static final IndexedTopics TOPICS = QueriesTest.orders();

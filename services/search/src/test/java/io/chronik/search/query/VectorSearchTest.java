@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,7 @@ class VectorSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void defaultCandidatesFindTheExactNeighbours() {
         Random random = new Random(1);
         var topic = topics.create("many", "standard", Optional.of(new VectorField("v", 48, "l2_norm")));

@@ -15,12 +15,14 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The odd records are far from both ends of topics that are too large for their sample to have them.
+@Tag("slow")
 class ExactAnswersTest {
     private static final int RECORDS = 30_000;
     private static final int ODD = 13_001;

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.sql.message.SqlQuery.Output;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class RoundedParametersTest {
     @TempDir
     Path temporary;

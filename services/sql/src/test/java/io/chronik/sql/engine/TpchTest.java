@@ -24,10 +24,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TPC-H's 22 queries over topics, against DuckDB over the same records in JSON files.
+@Tag("slow")
 class TpchTest {
     private static final int PARTITIONS = 3;
 
@@ -52,7 +52,6 @@ class TpchTest {
     /// Each partition has one replica, so three nodes must read from each other.
     @Test
     @Tag("nightly")
-    @Timeout(900)
     void resultsOfRealNodesEqualThoseOverFiles() throws Exception {
         Map<String, Path> files = write(0.1);
         try (var cluster = new TestCluster(

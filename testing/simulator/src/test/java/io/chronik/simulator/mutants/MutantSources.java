@@ -12,7 +12,17 @@ import java.util.stream.Stream;
 final class MutantSources {
     /// Modules that the simulation does not run.
     private static final List<String> NOT_SIMULATED = List.of(
-            "bench", "cli", "commands", "console", "iceberg", "junit", "postgres", "protocol", "search", "sql");
+            "bench",
+            "cli",
+            "commands",
+            "console",
+            "harness",
+            "iceberg",
+            "junit",
+            "postgres",
+            "protocol",
+            "search",
+            "sql");
 
     private static final List<Path> SOURCES = sources();
 

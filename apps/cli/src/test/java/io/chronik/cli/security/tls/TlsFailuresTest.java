@@ -24,10 +24,12 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The error message for each way in which a command's TLS connection can fail: one line that says what to do.
+@Tag("slow")
 class TlsFailuresTest {
     private static final Duration LIFE = Duration.ofDays(10);
 

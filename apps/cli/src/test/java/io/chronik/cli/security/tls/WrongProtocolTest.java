@@ -21,15 +21,15 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A command with another `security.protocol` than the listener says so without waiting for its timeout, which is
 /// longer here than that of the test.
-@Timeout(120)
+@Tag("slow")
 class WrongProtocolTest {
     private static final Duration LIFE = Duration.ofDays(1);
 

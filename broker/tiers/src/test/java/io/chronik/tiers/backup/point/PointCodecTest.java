@@ -44,7 +44,7 @@ class PointCodecTest {
 
     @Test
     void theSampleOfVersionOneIsStillRead() throws IOException {
-        Path golden = Path.of("src/test/resources/backup/version-1.point.base64");
+        Path golden = Path.of("../../broker/tiers/src/test/resources/backup/version-1.point.base64");
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.createDirectories(golden.getParent());
             Files.writeString(

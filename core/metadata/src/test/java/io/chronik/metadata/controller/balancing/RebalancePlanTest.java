@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RebalancePlanTest {
@@ -36,6 +37,7 @@ class RebalancePlanTest {
     }
 
     @Test
+    @Tag("slow")
     void withRacksThePlanIsAsEvenAsPossibleWithAtMostATenthMoreMovesThanTheOptimum() {
         for (int seed = 0; seed < SEEDS; seed++) {
             // Given
@@ -124,6 +126,7 @@ class RebalancePlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aHundredThousandPartitionsArePlanned() {
         // Given
         TestCluster cluster = new TestCluster(0);

@@ -13,6 +13,7 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.JaasContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class JaasEntryTest {
 
     /// Parts of such texts in any order: what Kafka takes is read the same, and what it does not take is refused.
     @Test
+    @Tag("slow")
     void readsWhatKafkaReads() {
         int taken = 0;
         for (long seed = 0; seed < Corruption.count(20_000); seed++) {

@@ -48,12 +48,14 @@ import org.apache.kafka.common.Uuid;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Real Parquet files, read by DuckDB, give the same rows and counts as the log.
+@Tag("slow")
 class CopiedTablesTest {
     @TempDir
     Path directory;

@@ -26,12 +26,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three nodes copy one partition, whose history is random, to their disks and to one bucket.
+@Tag("slow")
 class TopicCopierTest {
     private static final SourceTopic TOPIC = new SourceTopic("orders", new Uuid(7, 7), 1, false, true);
     private static final List<OffsetRange> ALL = List.of(new OffsetRange(0, 0, Long.MAX_VALUE));
