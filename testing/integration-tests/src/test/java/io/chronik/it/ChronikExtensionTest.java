@@ -98,7 +98,6 @@ class ChronikExtensionTest {
             // When
             consumer.subscribe(List.of("orders"));
             var records = Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
                     .pollInSameThread()
                     .until(() -> consumer.poll(Duration.ofSeconds(1)), polled -> !polled.isEmpty());
 

@@ -2,13 +2,12 @@ package io.chronik.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class CliTest {
     private static final Node NODE = Nodes.shared();
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Test
     void topicsAreCreatedListedDescribedAlteredAndDeleted() {
@@ -231,15 +229,7 @@ class CliTest {
     }
 
     private static Command.Result here(String... args) {
-        List<String> all = new ArrayList<>(Arrays.asList(args));
-        all.addAll(List.of("-b", NODE.bootstrap()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(args)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(all.toArray(String[]::new));
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(NODE, args);
     }
 
     private static Command.Result chronikWithInput(String input, String... args) {
@@ -247,7 +237,7 @@ class CliTest {
     }
 
     private static Command.Result run(List<String> command, String input) {
-        return Command.run(LIMIT, Map.of("CHRONIK_BOOTSTRAP", NODE.bootstrap()), input, command);
+        return Command.run(Deadline.get(), Map.of("CHRONIK_BOOTSTRAP", NODE.bootstrap()), input, command);
     }
 
     private static List<String> command(String... args) {

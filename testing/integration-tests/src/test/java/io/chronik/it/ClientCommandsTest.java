@@ -2,15 +2,11 @@ package io.chronik.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.Nodes;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,14 +58,6 @@ class ClientCommandsTest {
     }
 
     private static Command.Result chronik(String... words) {
-        List<String> args = new ArrayList<>(List.of(words));
-        args.addAll(List.of("-b", NODE.bootstrap()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(words)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args.toArray(String[]::new));
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(NODE, words);
     }
 }

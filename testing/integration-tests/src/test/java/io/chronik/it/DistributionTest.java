@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -42,8 +43,6 @@ class DistributionTest {
                     System.getProperty("it.home", "../../packaging/target/program/usr/lib/chronik"))
             .toAbsolutePath();
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-
     private Path directory;
 
     /// Runs with the launcher's defaults, for all tests.
@@ -64,7 +63,7 @@ class DistributionTest {
     /// With hard links if possible, so a test must replace a file instead of changing it.
     private static void copyTo(Path home) {
         String script = "cp -al \"$0/.\" \"$1\" || cp -a \"$0/.\" \"$1\"";
-        Command.run(LIMIT, List.of("bash", "-c", script, PACKAGED.toString(), home.toString()))
+        Command.run(Deadline.get(), List.of("bash", "-c", script, PACKAGED.toString(), home.toString()))
                 .expectSuccess();
     }
 
@@ -109,7 +108,7 @@ class DistributionTest {
     private static Command.Result run(Map<String, String> variables, List<String> command) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.putAll(Map.of("CHRONIK_JAVA_HOME", "", "CHRONIK_CLASS_ARCHIVE", "on"));
-        return Command.run(LIMIT, environment, "", command).expectSuccess();
+        return Command.run(Deadline.get(), environment, "", command).expectSuccess();
     }
 
     /// Starts and stops a node with more JVM flags.
@@ -162,9 +161,8 @@ class DistributionTest {
                 NodeProcess second = node(home(), "joiner")
                         .arguments("--node-id", "2", "--join", first.internalAddress())
                         .start()) {
-            await().atMost(LIMIT)
-                    .until(() -> second.tail().contains("is monitoring this node")
-                            || second.tail().contains("lacks the permission to close"));
+            await().until(() -> second.tail().contains("is monitoring this node")
+                    || second.tail().contains("lacks the permission to close"));
             assumeFalse(second.tail().contains("lacks the permission to close"), "sentinels are forbidden here");
 
             long sentinel = ProcessHandle.of(second.pid())
@@ -201,7 +199,7 @@ class DistributionTest {
             if (name.startsWith("commands")) java.add("--add-opens=java.management/java.lang.management=ALL-UNNAMED");
             java.addAll(List.of("-cp", jar.toString(), "--version"));
 
-            assertThat(Command.run(LIMIT, java).expectSuccess().out()).doesNotContain("Read blob");
+            assertThat(Command.run(Deadline.get(), java).expectSuccess().out()).doesNotContain("Read blob");
         });
     }
 
@@ -346,7 +344,8 @@ class DistributionTest {
         // When
         Loaded first = start(home, "before", "");
         // The archive is made at the lowest priority that others leave it.
-        await().atMost(LIMIT.multipliedBy(6)).until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
+        await().atMost(Deadline.after(Duration.ofMinutes(10)))
+                .until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
         Loaded second = start(home, "after", "");
 
         // Then

@@ -3,15 +3,13 @@ package io.chronik.it;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.PseudoTerminal;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,9 +29,7 @@ class IcebergCommandTest {
 
     @BeforeAll
     static void start() {
-        NODE.set("chronik.storage.url", "file://" + DIRECTORY.resolve("store"))
-                .set("chronik.sql.nice", "0")
-                .start();
+        NODE.set("chronik.storage.url", "file://" + DIRECTORY.resolve("store")).start();
         // Until the node has claimed its store, it cannot tell.
         await("the list of tables")
                 .untilAsserted(() -> assertThat(outputOf("iceberg status")).contains("no Iceberg tables"));
@@ -98,7 +94,6 @@ class IcebergCommandTest {
 
     private static void awaitStatus(String table, String pattern) {
         await(table)
-                .atMost(Duration.ofMinutes(3))
                 .untilAsserted(
                         () -> assertThat(outputOf("iceberg status " + table)).containsPattern(pattern));
     }
@@ -118,13 +113,7 @@ class IcebergCommandTest {
     }
 
     private static Command.Result run(String line) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(arguments(line))
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments(line));
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(arguments(line));
     }
 
     private static String[] arguments(String line) {

@@ -2,15 +2,14 @@ package io.chronik.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
 import io.chronik.console.DemoQuestion;
+import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.PseudoTerminal;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +38,6 @@ class QueryCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        // At their usual low priority, the children would starve beside other tests.
-        NODE.set("chronik.sql.nice", "0").set("chronik.search.nice", "0");
         NODE.set("chronik.sql.max.concurrent.queries", "1").start();
         assertThat(here("demo", "--once").expectSuccess().out()).contains("chronik search demo-reviews 'late");
         here(
@@ -87,7 +84,7 @@ class QueryCommandsTest {
     void aQueryFromStandardInputBecomesCsvWithoutFormulasAndBadRecordsAreCounted() {
         String query = "\ufeff-- the first; only\r\nSELECT id, note FROM odd WHERE id > 3;\r\n";
 
-        Command.Result result = Command.run(Duration.ofMinutes(2), Map.of(), query, command("sql", "-o", "csv"))
+        Command.Result result = Command.run(Deadline.get(), Map.of(), query, command("sql", "-o", "csv"))
                 .expectSuccess();
 
         assertThat(result.out()).isEqualTo("id,note\r\n9007199254740993,\"'=1+1\"\r\n");
@@ -174,10 +171,7 @@ class QueryCommandsTest {
     }
 
     private static void eventually(Runnable assertion) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(90))
-                .pollDelay(Duration.ZERO)
-                .untilAsserted(assertion::run);
+        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(assertion::run);
     }
 
     /// Returns the file's contents.
@@ -203,14 +197,6 @@ class QueryCommandsTest {
 
     /// Runs the command in this process, which is quicker.
     private static Command.Result here(String... words) {
-        String[] args = Stream.concat(Stream.of(words), Stream.of("-b", NODE.bootstrap()))
-                .toArray(String[]::new);
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(args)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(NODE, words);
     }
 }

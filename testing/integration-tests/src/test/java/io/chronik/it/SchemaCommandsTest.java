@@ -2,18 +2,16 @@ package io.chronik.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -164,7 +162,7 @@ class SchemaCommandsTest {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of("consume", "-e", "-b", NODE.bootstrap()));
         command.addAll(List.of(line.split("(?<! OR) (?!OR )")));
-        return Command.run(Duration.ofMinutes(2), command).expectSuccess().out();
+        return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 
     private static String succeed(String line) {
@@ -178,13 +176,6 @@ class SchemaCommandsTest {
     }
 
     private static Command.Result chronik(Node node, String line) {
-        String[] args = (line + " -b " + node.bootstrap()).split(" ");
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(args)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(node, line.split(" "));
     }
 }

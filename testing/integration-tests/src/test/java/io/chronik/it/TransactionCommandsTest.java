@@ -3,7 +3,7 @@ package io.chronik.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.cli.Chronik;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
@@ -11,11 +11,8 @@ import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.TempDirs;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -160,14 +157,6 @@ class TransactionCommandsTest {
     }
 
     private static Command.Result chronik(Node node, String line) {
-        List<String> args = new ArrayList<>(List.of(line.split(" ")));
-        args.addAll(List.of("-b", node.bootstrap()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(line.split(" "))
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args.toArray(String[]::new));
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(node, line.split(" "));
     }
 }

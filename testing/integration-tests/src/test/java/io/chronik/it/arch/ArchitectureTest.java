@@ -7,6 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -16,13 +17,16 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rules of ARCHITECTURE.md that the modules' poms cannot enforce.
+@Tag("essential")
 class ArchitectureTest {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("io/chronik/it/") && !location.contains("-tests.jar"))
+            .withImportOption(location -> Stream.of("io/chronik/it/", "io/chronik/harness/", "-tests.jar")
+                    .noneMatch(location::contains))
             .importPackages("io.chronik");
 
     private static final String[] BELOW_THE_NODE = {
@@ -177,15 +181,20 @@ class ArchitectureTest {
     }
 
     private static void mayUse(String module, String... others) {
-        String[] allowed = Stream.concat(Stream.of(module), Stream.of(others))
-                .map(name -> "io.chronik." + name + "..")
-                .toArray(String[]::new);
-        noClasses()
-                .that()
-                .resideInAPackage("io.chronik." + module + "..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("io.chronik..").and(resideOutsideOfPackages(allowed)))
-                .check(CLASSES);
+        List<String> allowed =
+                Stream.concat(Stream.of(module), Stream.of(others)).toList();
+        assertThat(CLASSES.stream()
+                        .filter(type -> isIn(type, module))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> use.getTargetClass().getPackageName().startsWith("io.chronik."))
+                        .filter(use -> allowed.stream().noneMatch(other -> isIn(use.getTargetClass(), other)))
+                        .map(Dependency::getDescription))
+                .as("what %s must not use", module)
+                .isEmpty();
+    }
+
+    private static boolean isIn(JavaClass type, String module) {
+        return (type.getPackageName() + ".").startsWith(module + ".", "io.chronik.".length());
     }
 
     /// Each package is a slice, those inside of it others.

@@ -49,13 +49,10 @@ class ConsumerGroupTest {
 
     private static void pollUntil(
             String what, List<KafkaConsumer<String, String>> consumers, java.util.function.BooleanSupplier condition) {
-        Awaitility.await(what)
-                .atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> {
-                    consumers.forEach(consumer -> consumer.poll(TURN));
-                    return condition.getAsBoolean();
-                });
+        Awaitility.await(what).pollInterval(Duration.ofMillis(1)).until(() -> {
+            consumers.forEach(consumer -> consumer.poll(TURN));
+            return condition.getAsBoolean();
+        });
     }
 
     @ParameterizedTest

@@ -28,9 +28,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Clients with a byte-rate quota get that throughput.
 @Tag("node")
+@Isolated("measures time")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QuotaRatesTest {
     private static final String TOPIC = "measured";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class RetentionTest {
     private static final Node NODE = Nodes.shared();
     private static final int SEGMENT_BYTES = 1 << 20;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static String mebibyte() {
         return "x".repeat(1_000_000);
@@ -48,7 +47,7 @@ class RetentionTest {
             }
             Clients.get(producer.send(new ProducerRecord<>(topic.name(), 0, "new", mebibyte())));
             // Then
-            Awaitility.await("old segments are gone").atMost(LIMIT).until(() -> kafka.startOffset(topic, 0) == 3);
+            Awaitility.await("old segments are gone").until(() -> kafka.startOffset(topic, 0) == 3);
             assertThat(kafka.endOffset(topic, 0)).isEqualTo(4);
         }
     }
@@ -69,7 +68,7 @@ class RetentionTest {
                 Clients.get(producer.send(new ProducerRecord<>(topic.name(), 0, null, mebibyte())));
             }
             // Then
-            Awaitility.await("old segments are gone").atMost(LIMIT).until(() -> kafka.startOffset(topic, 0) >= 3);
+            Awaitility.await("old segments are gone").until(() -> kafka.startOffset(topic, 0) >= 3);
             assertThat(kafka.startOffset(topic, 0)).isLessThanOrEqualTo(4);
         }
     }
@@ -98,7 +97,6 @@ class RetentionTest {
             }
             // When: the active segment is not compacted, so another record must push it out.
             Awaitility.await("compaction")
-                    .atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(1_100))
                     .until(() -> {
                         Clients.get(producer.send(new ProducerRecord<>(topic.name(), 0, "tick", "tock")));

@@ -10,7 +10,6 @@ import io.chronik.it.node.Nodes;
 import io.chronik.it.wire.RawKafka;
 import io.chronik.it.wire.RawKafka.Topic;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -237,7 +236,6 @@ class TopicAdminTest {
             Clients.get(admin.deleteTopics(List.of(topic.name())).all());
             // Then
             Awaitility.await("the topic is unknown")
-                    .atMost(Duration.ofSeconds(10))
                     .untilAsserted(() -> assertThatThrownBy(() -> Clients.get(
                                     admin.describeTopics(List.of(topic.name())).allTopicNames()))
                             .isInstanceOf(UnknownTopicOrPartitionException.class));

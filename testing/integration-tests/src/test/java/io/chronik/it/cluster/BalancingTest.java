@@ -7,7 +7,6 @@ import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.NodeProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,12 +43,10 @@ class BalancingTest extends ClusterTestBase {
         // When
         try {
             cluster.join(4, 1).start();
-            ClusterProcess.await("even replicas and leaders")
-                    .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> {
-                        assertThat(counts(topic, TopicPartitionInfo::replicas)).containsExactly(9L, 9L, 9L, 9L);
-                        assertThat(counts(topic, BalancingTest::leader)).containsExactly(3L, 3L, 3L, 3L);
-                    });
+            ClusterProcess.await("even replicas and leaders").untilAsserted(() -> {
+                assertThat(counts(topic, TopicPartitionInfo::replicas)).containsExactly(9L, 9L, 9L, 9L);
+                assertThat(counts(topic, BalancingTest::leader)).containsExactly(3L, 3L, 3L, 3L);
+            });
         } finally {
             running.set(false);
         }

@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.network.ClusterNetwork;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
@@ -47,8 +48,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe, except for the observing methods.
 public final class ClusterProcess implements Node, AutoCloseable {
-    public static final Duration SOON = Duration.ofSeconds(30);
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final Path directory;
     private final ClusterNetwork network;
@@ -124,7 +123,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
 
     private void awaitReady(int id, CompletableFuture<Boolean> ready) {
         try {
-            boolean serves = ready.get(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            boolean serves = ready.get(Deadline.ms(), TimeUnit.MILLISECONDS);
             assertThat(serves)
                     .as("node %d serves; its log ends with:\n%s", id, node(id).tail())
                     .isTrue();
@@ -311,8 +310,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
     /// and each node of several has its sentinel: without one, Kafka's admin client may wait for a stopped node to
     /// the end.
     public void awaitHealthy(int voters) {
-        // As long as a start may take: most who ask have just started nodes.
-        await("healthy cluster").atMost(START_TIMEOUT).untilAsserted(() -> {
+        await("healthy cluster").untilAsserted(() -> {
             assertThat(active()).isEqualTo(alive());
             assertThat(voters()).hasSize(voters);
             assertThat(troubles()).isEmpty();
@@ -362,10 +360,9 @@ public final class ClusterProcess implements Node, AutoCloseable {
         return troubles;
     }
 
-    /// Retries for 30 s, ignoring errors. It backs off, because each try takes CPU time from the nodes.
+    /// Retries, ignoring errors. It backs off, because each try takes CPU time from the nodes.
     public static org.awaitility.core.ConditionFactory await(String what) {
         return Awaitility.await(what)
-                .atMost(SOON)
                 .pollDelay(Duration.ZERO)
                 .pollInterval((tries, _) -> Duration.ofMillis(Math.min(20L * tries, 150)))
                 .ignoreExceptionsMatching(

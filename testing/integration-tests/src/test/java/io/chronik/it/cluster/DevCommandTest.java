@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Order(6) // It waits: others work meanwhile.
 class DevCommandTest {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -84,6 +83,6 @@ class DevCommandTest {
     private static Command.Result chronik(String input, String... arguments) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
-        return Command.run(LIMIT, Map.of(), input, command);
+        return Command.run(Deadline.get(), Map.of(), input, command);
     }
 }

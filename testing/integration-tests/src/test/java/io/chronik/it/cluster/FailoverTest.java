@@ -1,7 +1,7 @@
 package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumingThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.it.cluster.load.AckClock;
 import io.chronik.it.cluster.network.ClusterNetwork;
@@ -23,12 +23,14 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Measures how long a producer with default settings waits when a node fails. The median of the
 /// rounds must keep the guarantee, without a margin.
 @Isolated
+@Tag("safety")
 class FailoverTest extends ClusterTestBase {
     private static final long KILLED_LIMIT_MS = 1_000;
     private static final long CONTROLLER_KILLED_LIMIT_MS = 1_500;
@@ -134,13 +136,12 @@ class FailoverTest extends ClusterTestBase {
             cluster.node(victim).kill();
             MetadataResponseData response = metadata(kafka, topic);
 
-            // Then, unless the machine is so slow that the node has stopped waiting after its one second
-            assumingThat(System.nanoTime() - beginNs < 1_000_000_000, () -> {
-                assertThat(leaderIn(response)).isIn(cluster.others(victim));
-                assertThat(response.brokers().find(victim))
-                        .as("the fenced node")
-                        .isNotNull();
-            });
+            // Then
+            assumeTrue(
+                    System.nanoTime() - beginNs < 1_000_000_000,
+                    "this machine is so slow that the node stopped waiting for the new leader, after one second");
+            assertThat(leaderIn(response)).isIn(cluster.others(victim));
+            assertThat(response.brokers().find(victim)).as("the fenced node").isNotNull();
         }
     }
 

@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -128,7 +129,7 @@ class FollowerReadTest extends ClusterTestBase {
     }
 
     private static void read(KafkaConsumer<String, String> consumer, List<Long> offsets, int until) {
-        long deadlineNs = System.nanoTime() + ClusterProcess.SOON.toNanos();
+        long deadlineNs = System.nanoTime() + Deadline.get().toNanos();
         while (offsets.size() < until) {
             assertThat(System.nanoTime())
                     .as("time to read %d records, %d came", until, offsets.size())

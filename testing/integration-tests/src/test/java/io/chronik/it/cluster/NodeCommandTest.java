@@ -3,10 +3,8 @@ package io.chronik.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.load.Produced;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
-import io.chronik.it.node.NodeProcess;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Node;
@@ -14,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /// `chronik cluster` and `chronik node` against a cluster.
 class NodeCommandTest extends ClusterTestBase {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @Test
     void statusShowsNodesQuorumAndTrouble() {
@@ -97,9 +94,6 @@ class NodeCommandTest extends ClusterTestBase {
     }
 
     private Command.Result chronik(String... arguments) {
-        List<String> command = new ArrayList<>(NodeProcess.chronik());
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-b", cluster.bootstrap()));
-        return Command.run(LIMIT, command);
+        return Cli.run(cluster, arguments);
     }
 }

@@ -73,7 +73,6 @@ class RegistryFailoverTest extends ClusterTestBase {
 
     private void awaitProgress(Queue<Registered> registered, int count, List<Future<?>> clients) throws Exception {
         await(count + " registrations")
-                .atMost(Duration.ofMinutes(2))
                 .until(() -> registered.size() >= count || clients.stream().anyMatch(Future::isDone));
         for (Future<?> client : clients) {
             if (client.isDone()) {

@@ -1,5 +1,6 @@
 package io.chronik.it.combined;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.iceberg.TableReader;
@@ -12,7 +13,6 @@ import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.s3.SeaweedFs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,6 @@ import org.awaitility.core.ConditionFactory;
 /// Three nodes with an object store, which is a directory, and SeaweedFS in a nightly run.
 final class Site implements AutoCloseable {
     static final long BACKUP_INTERVAL_MS = 4_000;
-    private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("it.patience.seconds", 120));
     private static final String PREFIX = "site";
 
     private final Path directory = TempDirs.create("chronik-it-combined");
@@ -39,7 +38,7 @@ final class Site implements AutoCloseable {
     private ClusterProcess cluster = newCluster("log.retention.ms", "-1");
 
     static ConditionFactory await(String what) {
-        return ClusterProcess.await(what).atMost(LIMIT).pollInSameThread();
+        return ClusterProcess.await(what).pollInSameThread();
     }
 
     ClusterProcess cluster() {
@@ -69,7 +68,6 @@ final class Site implements AutoCloseable {
                 .set("chronik.backup.interval.ms", Long.toString(BACKUP_INTERVAL_MS))
                 .set("chronik.storage.cleanup.interval.ms", "10000")
                 .set("remote.log.manager.task.interval.ms", "500")
-                .set("chronik.sql.nice", "0")
                 .set("auto.create.topics.enable", "false")
                 .set("share.coordinator.state.topic.num.partitions", "2")
                 .set("group.share.min.heartbeat.interval.ms", "500")
@@ -131,7 +129,9 @@ final class Site implements AutoCloseable {
     static String offline(String line) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(line.split(" ")));
-        return Command.run(LIMIT.multipliedBy(2), command).expectSuccess().out();
+        return Command.run(Deadline.get().multipliedBy(2), command)
+                .expectSuccess()
+                .out();
     }
 
     void create(String topic, int partitions, Map<String, String> configs) {

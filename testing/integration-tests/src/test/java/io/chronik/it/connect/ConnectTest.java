@@ -33,7 +33,6 @@ class ConnectTest {
     private static final int WORKERS = 2;
     private static final int ROUNDS = 8;
     private static final int LINES = 5_000;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Path directory = TempDirs.create("chronik-it-connect");
     private final int firstPort = Ports.free(WORKERS);
@@ -122,7 +121,6 @@ class ConnectTest {
                 .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
             ClusterProcess.await("a worker that takes a connector")
-                    .atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
                         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
@@ -136,7 +134,6 @@ class ConnectTest {
     private static void awaitMoreThan(int lines, ClusterProcess cluster, String topic, List<Service> workers) {
         ClusterProcess.await("more than " + lines + " lines in the topic")
                 .pollInterval(Duration.ofMillis(200))
-                .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(Visible.values(cluster, topic, READ_COMMITTED).stream()
                                 .mapToInt(List::size)
                                 .sum())

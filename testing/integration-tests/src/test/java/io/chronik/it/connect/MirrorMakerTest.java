@@ -10,7 +10,6 @@ import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.transactions.Visible;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 class MirrorMakerTest {
     private static final int TRANSACTIONS = 300;
     private static final int EACH = 20;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String TOPIC = "mirrored";
     private static final String GROUP = "readers";
 
@@ -133,13 +131,11 @@ class MirrorMakerTest {
 
     private static void awaitMore(ClusterProcess away, int before, Service mirror) {
         ClusterProcess.await("a part of the copy")
-                .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(copied(away)).as(mirror::tail).isGreaterThan(before));
     }
 
     private void awaitMirrored(ClusterProcess away, Service mirror) {
         ClusterProcess.await("the copy")
-                .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(Visible.values(away, TOPIC, READ_COMMITTED))
                         .as(mirror::tail)
                         .containsExactly(committed));
@@ -158,7 +154,6 @@ class MirrorMakerTest {
 
     private static OffsetAndMetadata awaitGroup(ClusterProcess away) {
         return ClusterProcess.await("the group's offset")
-                .atMost(LIMIT)
                 .until(
                         () -> Clients.get(away.admin()
                                         .listConsumerGroupOffsets(GROUP)

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -255,7 +256,7 @@ class ConsoleRoutesTest {
         command.addAll(List.of("consume", "cities", "-e", "-f", "%o", "-b", node.bootstrap()));
         command.add("--filter=/Z.rich/ OR city=Bern");
 
-        Command.Result result = Command.run(Duration.ofMinutes(2), command);
+        Command.Result result = Command.run(Deadline.get(), command);
 
         assertThat(result.out()).isEqualTo("1");
         assertThat(result.err()).contains("Try: /Z.rich/ OR value.city=Bern");

@@ -56,6 +56,10 @@ class ChaosTest {
     /// How soon each partition must take records again when a fault is over.
     private static final Duration HEAL = Duration.ofSeconds(30);
 
+    /// Each fault strikes at full load. A node that starts under it would take several times as long on two cores, so
+    /// only the nightly run keeps it up.
+    private static final Duration FULL_SPEED = Duration.ofSeconds(2);
+
     private static final Map<Kind, Integer> FAULTS = Map.of(
             Kind.KILL_LEADER, 4,
             Kind.KILL_CONTROLLER, 3,
@@ -110,6 +114,7 @@ class ChaosTest {
             List<Kind> schedule = nemesis.schedule(counts);
             for (Kind kind : schedule) {
                 awaitProgress("before fault " + number);
+                if (!Soak.NIGHTLY) loads.forEach(load -> load.slowDownAfter(FULL_SPEED));
                 LockSupport.parkNanos(random.nextLong(500_000_000L));
                 nemesis.make(kind, topic, PARTITIONS);
                 awaitProgress("after fault " + number + ", " + kind);

@@ -96,7 +96,6 @@ class CrashTest {
     /// Until something new has been acknowledged, and a random time longer.
     private void liveAWhile() {
         Awaitility.await("progress")
-                .atMost(Duration.ofSeconds(30))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(history::hasAcked);
@@ -127,7 +126,6 @@ class CrashTest {
 
     private Map<TopicPartition, OffsetAndMetadata> committed(NodeProcess node, String group) {
         return Awaitility.await("committed offsets of " + group)
-                .atMost(Duration.ofSeconds(30))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .ignoreExceptionsInstanceOf(KafkaException.class)

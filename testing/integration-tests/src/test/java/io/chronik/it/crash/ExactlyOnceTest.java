@@ -6,6 +6,7 @@ import static org.apache.kafka.clients.admin.TransactionState.EMPTY;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.crash.Nemesis.Kind;
@@ -104,13 +105,11 @@ class ExactlyOnceTest {
         loads.forEach(Load::start);
         String faults;
         try {
-            ClusterProcess.await("the first copies")
-                    .atMost(Duration.ofMinutes(2))
-                    .until(reader::hasBegun);
+            ClusterProcess.await("the first copies").until(reader::hasBegun);
             faults = makeFaults(cluster, output, loads, numbers);
             numbers.close();
             ClusterProcess.await("all numbers copied")
-                    .atMost(Duration.ofMinutes(5))
+                    .atMost(Deadline.after(Duration.ofMinutes(3)))
                     .until(() ->
                             loads.stream().anyMatch(load -> load.failure() != null) || reader.hasRead(numbers.count()));
         } finally {
@@ -158,7 +157,7 @@ class ExactlyOnceTest {
     /// No transaction is left open, also none that its producer has left, and the group has read all of the input.
     private static void awaitEnded(ClusterProcess cluster, String input, int count) {
         ClusterProcess.await("the end of all transactions")
-                .atMost(Duration.ofMillis(TIMEOUT_MS).plus(ClusterProcess.SOON))
+                .atMost(Deadline.after(Duration.ofMillis(TIMEOUT_MS)))
                 .untilAsserted(() -> {
                     assertThat(Clients.get(cluster.admin()
                                             .describeTransactions(COPIERS)

@@ -54,6 +54,7 @@ final class JavaProducerLoad extends Load {
         };
         try (var producer = Clients.byteProducer(node, settings)) {
             for (long sequence = 0; isRunning(); sequence++) {
+                pace();
                 if (!acquire(permits)) {
                     sequence--;
                     continue;

@@ -43,7 +43,6 @@ class QueueChaosTest {
     private static final int NODES = 3;
     private static final int PARTITIONS = 4;
     private static final int WORKERS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final QueueHistory history = new QueueHistory();
     private final List<Long> pausesMs = new ArrayList<>();
@@ -155,7 +154,6 @@ class QueueChaosTest {
                 .start();
         try {
             ClusterProcess.await("a consumer that holds records")
-                    .atMost(PATIENCE)
                     .until(() -> consumer.inputReader().lines().anyMatch("holding"::equals));
         } finally {
             consumer.destroyForcibly();
@@ -170,14 +168,12 @@ class QueueChaosTest {
     private long awaitServed(int partition) {
         long nowNs = System.nanoTime();
         return ClusterProcess.await("delivery from partition " + partition)
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> history.lastServedNs(partition), servedNs -> servedNs > nowNs);
     }
 
     private static void awaitEmpty(ClusterProcess cluster, String group) {
         ClusterProcess.await("an empty queue")
-                .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(Clients.get(cluster.admin()
                                         .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
                                         .partitionsToOffsetInfo(group))

@@ -54,6 +54,7 @@ final class SingleAttemptLoad extends Load {
         };
         try (KafkaProducer<byte[], byte[]> producer = Clients.byteProducer(node, settings)) {
             while (isRunning()) {
+                pace();
                 if (!sendOne(producer)) {
                     backOff();
                 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -37,8 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// keeps what it had acknowledged.
 @Tag("fault")
 class DiskFaultsTest {
-    private static final Duration EXIT_LIMIT = Duration.ofSeconds(30);
-    private static final Duration PURGE_LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -114,7 +113,7 @@ class DiskFaultsTest {
             List<String> during = append(node, topic, "during", 5, 100);
             // Then
             assertThat(during).isEmpty();
-            assertThat(node.awaitExit(EXIT_LIMIT)).isNotZero();
+            assertThat(node.awaitExit(Deadline.get())).isNotZero();
             assertThatItSpeaksOf(node, "sync");
             disk.heal();
             node.start();
@@ -153,7 +152,7 @@ class DiskFaultsTest {
 
     private static void restartIfEnded(NodeProcess node) {
         if (!node.isAlive()) {
-            assertThat(node.awaitExit(EXIT_LIMIT)).isNotZero();
+            assertThat(node.awaitExit(Deadline.get())).isNotZero();
             node.start();
         }
     }
@@ -257,19 +256,17 @@ class DiskFaultsTest {
 
                 // When less than a fifth of the disk is left, the older one goes
                 for (int i = 0; trash.names().size() == 2 && i < 200; i++) append(node, filling, "fill", 1, 200_000);
-                await().atMost(PURGE_LIMIT).until(() -> trash.names().equals(Set.of(newer.name())));
+                await().until(() -> trash.names().equals(Set.of(newer.name())));
 
                 // And when the disk is full, a deletion frees it
-                await().atMost(PURGE_LIMIT)
-                        .until(() ->
-                                append(node, filling, "fill", 1_000, 200_000).isEmpty()
-                                        && trash.names().isEmpty());
+                await().until(() ->
+                        append(node, filling, "fill", 1_000, 200_000).isEmpty()
+                                && trash.names().isEmpty());
                 Clients.get(admin.deleteTopics(List.of(filling.name())).all());
 
                 // Then
                 Topic next = createTopic(node);
-                await().atMost(PURGE_LIMIT)
-                        .until(() -> append(node, next, "after", 5, 200_000).size() == 5);
+                await().until(() -> append(node, next, "after", 5, 200_000).size() == 5);
                 assertThatItSpeaksOf(node, "purged from the trash", older.name(), "reason=disk");
             }
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -17,7 +18,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +27,11 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes whose installation lacks jars, and nodes that leave children behind.
 @Tag("fault")
-@Timeout(180)
 class FeatureFaultsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -72,7 +69,7 @@ class FeatureFaultsTest {
         try (NodeProcess node = without("kafka-raft")) {
             var _ = node.launch();
 
-            assertThat(node.awaitExit(LIMIT)).isOne();
+            assertThat(node.awaitExit(Deadline.get())).isOne();
             assertThat(node.tail()).containsPattern("chronik: .*org.apache.kafka.(raft|snapshot)");
         }
     }
@@ -84,7 +81,7 @@ class FeatureFaultsTest {
             var _ = node.set("chronik.sql.postgres.listener", "127.0.0.1:" + taken.getLocalPort())
                     .launch();
 
-            assertThat(node.awaitExit(LIMIT)).isOne();
+            assertThat(node.awaitExit(Deadline.get())).isOne();
             assertThat(node.tail()).contains("the port is in use");
         }
     }
@@ -94,14 +91,14 @@ class FeatureFaultsTest {
         List<ProcessHandle> children = new ArrayList<>();
         try (NodeProcess node = Nodes.quick(NodeProcess.in(directory))) {
             // Given
-            node.set("chronik.sql.nice", "0").set("chronik.search.nice", "0").start();
+            node.start();
             createTopic(node);
             produce(node);
             awaitIndexed(node);
             chronik(node, "sql", "select 1");
             ProcessHandle.of(node.pid()).orElseThrow().children().forEach(children::add);
             for (ProcessHandle child : children)
-                Command.run(LIMIT, List.of("sh", "-c", "kill -STOP " + child.pid()))
+                Command.run(Deadline.get(), List.of("sh", "-c", "kill -STOP " + child.pid()))
                         .expectSuccess();
 
             // When
@@ -110,10 +107,9 @@ class FeatureFaultsTest {
 
             // Then. An orphan that nobody collects stays as a zombie, which has no command.
             awaitIndexed(node);
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(children)
-                            .hasSizeGreaterThan(1)
-                            .noneMatch(child -> child.info().command().isPresent()));
+            await().untilAsserted(() -> assertThat(children)
+                    .hasSizeGreaterThan(1)
+                    .noneMatch(child -> child.info().command().isPresent()));
             assertThat(node.terminate()).isZero();
         } finally {
             children.forEach(ProcessHandle::destroyForcibly);
@@ -155,8 +151,7 @@ class FeatureFaultsTest {
     }
 
     private static void awaitIndexed(NodeProcess node) {
-        await().atMost(LIMIT)
-                .ignoreExceptions()
+        await().ignoreExceptions()
                 .untilAsserted(() -> assertThat(
                                 Pages.get(node.httpAddress(), "/t/_count").body())
                         .contains("\"count\":1"));
@@ -166,7 +161,7 @@ class FeatureFaultsTest {
     private static String chronik(NodeProcess node, String... arguments) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
-        Command.Result result = Command.run(LIMIT, Map.of("CHRONIK_BOOTSTRAP", node.bootstrap()), "", command);
+        Command.Result result = Command.run(Deadline.get(), Map.of("CHRONIK_BOOTSTRAP", node.bootstrap()), "", command);
         return result.out() + result.err();
     }
 }

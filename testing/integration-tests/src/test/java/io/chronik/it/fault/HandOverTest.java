@@ -7,8 +7,7 @@ import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.cluster.network.ClusterNetwork;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.fault.Machine.Fault;
-import io.chronik.it.node.Command;
-import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
@@ -119,9 +118,7 @@ class HandOverTest {
                         () -> assertThat(Pages.get(http, "/readyz").body()).contains("its disk is full"));
         assertThat(Pages.get(http, "/metrics").body())
                 .contains("chronik_node_handed_over 1", "chronik_node_impaired{cause=\"disk_full\"} 1");
-        List<String> health = new ArrayList<>(NodeProcess.chronik());
-        health.addAll(List.of("cluster", "health", "-b", cluster.bootstrap()));
-        assertThat(Command.run(ClusterProcess.SOON, health).out()).contains("Node " + full + " has handed over");
+        assertThat(Cli.run(cluster, "cluster", "health").out()).contains("Node " + full + " has handed over");
         onlyCopies.assertAllThere(cluster);
     }
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// So does every record that a consumer at their end has seen.
 /// `-Dit.seed=N` sets the seed.
 @Tag("fault")
+@Tag("safety")
 class PowerCutTest {
     private static final int CUTS = Soak.length(3, 30);
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
@@ -116,7 +117,6 @@ class PowerCutTest {
         Thread sender = Thread.ofPlatform().start(() -> send(producer, topic, first, new Semaphore(inFlight)));
         try {
             Awaitility.await("records that are written directly")
-                    .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions() // Small files come and go.
                     .until(() -> acknowledged.size() >= enough

@@ -2,6 +2,7 @@ package io.chronik.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.files.OtherClients;
@@ -98,7 +99,7 @@ final class RunningWriters implements AutoCloseable {
     void awaitAcksAfter(int seconds) {
         long fromNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         ClusterProcess.await("acknowledgements")
-                .atMost(Duration.ofSeconds(seconds + 30L))
+                .atMost(Deadline.after(Duration.ofSeconds(seconds)))
                 .untilAsserted(() -> assertThat(byWriter)
                         .hasSize(2 * partitions + 1)
                         .allSatisfy((writer, acks) ->

@@ -11,9 +11,9 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.cluster.network.LoopbackNetwork;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
-import io.chronik.it.node.Program;
 import io.chronik.it.node.TempDirs;
 import io.chronik.log.batch.BatchHeader;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -264,8 +263,6 @@ class ScrubTest {
     }
 
     private Command.Result chronik(String words) {
-        List<String> command = new ArrayList<>(List.of((words + " -b " + cluster.bootstrap()).split(" ", -1)));
-        command.addFirst(Program.launcher().toString());
-        return Command.run(Duration.ofMinutes(2), command);
+        return Cli.run(cluster, words.split(" ", -1));
     }
 }

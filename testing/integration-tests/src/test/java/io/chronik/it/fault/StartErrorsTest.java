@@ -3,6 +3,7 @@ package io.chronik.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -12,7 +13,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node that cannot start prints the reason in one line, exits with 1, and changes nothing on disk.
 @Tag("fault")
 class StartErrorsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -43,7 +42,7 @@ class StartErrorsTest {
         command.addAll(List.of("start", "--data-dir", data.toString(), "--listen", "127.0.0.1:" + listen));
         command.addAll(List.of("--internal", "127.0.0.1:" + (port + 1), "--http", "127.0.0.1:" + (port + 2)));
         command.addAll(List.of(more));
-        return Command.run(LIMIT, command);
+        return Command.run(Deadline.get(), command);
     }
 
     private static void assertThatItRefuses(Command.Result result, String... words) {
@@ -126,13 +125,13 @@ class StartErrorsTest {
     @Test
     void aReadOnlyDirectoryIsRefused() throws IOException {
         Path mount = Files.createDirectories(directory.resolve("readonly"));
-        Command.Result mounted =
-                Command.run(LIMIT, List.of("mount", "-t", "tmpfs", "-o", "ro,size=1m", "tmpfs", mount.toString()));
+        Command.Result mounted = Command.run(
+                Deadline.get(), List.of("mount", "-t", "tmpfs", "-o", "ro,size=1m", "tmpfs", mount.toString()));
         assumeTrue(mounted.exitCode() == 0, "needs root");
         try {
             assertThatItRefuses(start(mount.resolve("data"), port), mount.toString());
         } finally {
-            Command.run(LIMIT, List.of("umount", "-l", mount.toString()));
+            Command.run(Deadline.get(), List.of("umount", "-l", mount.toString()));
         }
     }
 

@@ -4,11 +4,11 @@ import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.transactions.Visible;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +21,6 @@ import org.awaitility.Awaitility;
 /// The task for transactional clients: copy each record of a topic to another topic exactly once, in upper case.
 /// Some input records belong to aborted transactions, and the clients abort some of their own.
 final class CapitalsTask {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int PARTITIONS = 3;
     private static final int COUNT = 3_000;
     private static final int IN_EACH_TRANSACTION = 150;
@@ -87,6 +86,6 @@ final class CapitalsTask {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(node.bootstrap(), source, target, Integer.toString(count)));
         return Integer.parseInt(
-                Command.run(LIMIT, command).expectSuccess().out().strip());
+                Command.run(Deadline.get(), command).expectSuccess().out().strip());
     }
 }

@@ -6,6 +6,7 @@ import io.chronik.admin.client.ClientInfo;
 import io.chronik.admin.client.ClientInfo.Role;
 import io.chronik.admin.client.ClientInfo.TopicUse;
 import io.chronik.admin.client.ClientQuery;
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -13,7 +14,6 @@ import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
 import io.chronik.protocol.extension.ExtensionClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("files")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClientQueuesTest {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int RECORDS = 600;
     private static final int PARTITIONS = 3;
 
@@ -70,12 +69,12 @@ class ClientQueuesTest {
             List<String> command = Stream.concat(
                             program.stream(), Stream.of(node.bootstrap(), name, name, "" + RECORDS))
                     .toList();
-            String deliveries = Command.run(LIMIT, command).expectSuccess().out();
+            String deliveries =
+                    Command.run(Deadline.get(), command).expectSuccess().out();
 
             // Then
             assertThat(deliveries.lines()).containsExactlyInAnyOrderElementsOf(expected);
             Awaitility.await()
-                    .atMost(LIMIT)
                     .untilAsserted(
                             () -> assertThat(finishedRecords(admin, name)).isEqualTo(RECORDS));
             assertThat(listed(name).topics())

@@ -3,6 +3,7 @@ package io.chronik.it.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("files")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealFilesTest {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final long MIN_BYTES = 50L << 20;
 
     private final Path directory = TempDirs.create("chronik-it-files");
@@ -71,7 +70,7 @@ class RealFilesTest {
     @TestFactory
     Stream<DynamicNode> filesCrossFromEveryClientToEveryOther() throws IOException {
         Command.run(
-                        LIMIT,
+                        Deadline.get(),
                         Map.of("JAVA_HOME", System.getProperty("java.home")),
                         "",
                         List.of(OtherClients.SCRIPTS.resolve("input.sh").toString(), directory.toString()))
@@ -151,6 +150,6 @@ class RealFilesTest {
         List<String> command = new ArrayList<>(client.program());
         command.addAll(List.of(what, node.bootstrap()));
         command.addAll(List.of(arguments));
-        return Command.run(LIMIT, command).expectSuccess();
+        return Command.run(Deadline.get(), command).expectSuccess();
     }
 }

@@ -2,12 +2,12 @@ package io.chronik.it.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /// recreated topic must not cause that error.
 @Tag("files")
 class RecreatedTopicTest {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Path directory = TempDirs.create("chronik-it-recreated");
     private final NodeProcess node =
@@ -35,6 +34,6 @@ class RecreatedTopicTest {
         OtherClients.install("python");
         List<String> command = new ArrayList<>(OtherClients.python("recreated.py"));
         command.add(node.bootstrap());
-        assertThat(Command.run(LIMIT, command).expectSuccess().out()).contains("ok");
+        assertThat(Command.run(Deadline.get(), command).expectSuccess().out()).contains("ok");
     }
 }

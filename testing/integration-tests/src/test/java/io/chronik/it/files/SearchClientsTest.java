@@ -1,11 +1,11 @@
 package io.chronik.it.files;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ class SearchClientsTest {
     void pythonClientsConnectSearchCountAndPage(@TempDir Path directory) {
         OtherClients.install("python");
         try (NodeProcess node = Nodes.quick(NodeProcess.in(directory))) {
-            node.set("chronik.search.nice", "0").start();
+            node.start();
             try (var admin = Clients.admin(node);
                     var producer = Clients.producer(node)) {
                 var topic = new NewTopic("events", 3, (short) 1).configs(Map.of("chronik.search.enable", "true"));
@@ -35,7 +35,7 @@ class SearchClientsTest {
 
             List<String> line = new ArrayList<>(OtherClients.python("search.py"));
             line.add("http://" + node.httpAddress());
-            Command.run(Duration.ofMinutes(2), line).expectSuccess();
+            Command.run(Deadline.get(), line).expectSuccess();
         }
     }
 }

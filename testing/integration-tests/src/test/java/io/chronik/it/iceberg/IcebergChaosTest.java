@@ -16,7 +16,6 @@ import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.s3.SeaweedFs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -114,7 +113,7 @@ class IcebergChaosTest {
     }
 
     private void configure(NodeProcess node) {
-        node.set("chronik.sql.nice", "0").environment("AWS_EC2_METADATA_DISABLED", "true");
+        node.environment("AWS_EC2_METADATA_DISABLED", "true");
         for (String setting : SeaweedFs.settings(bucket.endpoint(), "lake"))
             node.set(setting.split("=", 2)[0], setting.split("=", 2)[1]);
     }
@@ -203,8 +202,6 @@ class IcebergChaosTest {
     }
 
     private static ConditionFactory await(String what) {
-        return ClusterProcess.await(what)
-                .atMost(Duration.ofSeconds(Integer.getInteger("it.patience.seconds", 180)))
-                .pollInSameThread();
+        return ClusterProcess.await(what).pollInSameThread();
     }
 }

@@ -1,12 +1,12 @@
 package io.chronik.it.iceberg;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -44,8 +44,7 @@ class PyicebergTest extends ReaderTestBase {
                 .group(1)
                 .stripIndent()
                 .replace("127.0.0.1:8080", httpAddress);
-        return Command.run(
-                        Duration.ofMinutes(2), List.of(OtherClients.python("").getFirst(), "-c", program))
+        return Command.run(Deadline.get(), List.of(OtherClients.python("").getFirst(), "-c", program))
                 .expectSuccess()
                 .out();
     }

@@ -12,21 +12,17 @@ import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.s3.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// An engine gets from the tables what Chronik's SQL gets from the topics. `iceberg_comparison.py` has the steps.
-@Timeout(1_200)
 abstract class ReaderTestBase {
     private final Path directory = TempDirs.create("chronik-it-iceberg");
-    private final NodeProcess node = Nodes.quick(NodeProcess.in(directory.resolve("node")))
-            .set("chronik.sql.nice", "0")
-            .environment("AWS_EC2_METADATA_DISABLED", "true");
+    private final NodeProcess node =
+            Nodes.quick(NodeProcess.in(directory.resolve("node"))).environment("AWS_EC2_METADATA_DISABLED", "true");
 
     abstract String engine();
 
@@ -46,7 +42,6 @@ abstract class ReaderTestBase {
                     .replace("enable=true", "enable=true --config chronik.iceberg.commit.interval.ms=1000")
                     .run("topic create");
             ClusterProcess.await("the manual's row")
-                    .atMost(Duration.ofMinutes(2))
                     .untilAsserted(
                             () -> assertThat(reader.status("orders").toString()).contains("\"rows\":1,"));
             assertThat(queryAsShown(page, node.httpAddress())).contains("NO", "12.5");

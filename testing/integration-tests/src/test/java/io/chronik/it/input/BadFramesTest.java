@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -238,9 +237,7 @@ class BadFramesTest {
             // When
             clients.forEach(WireClient::halfClose);
             // Then
-            Awaitility.await("descriptors are freed")
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> ProcFs.openFiles(node.pid()) < filesBefore + 10);
+            Awaitility.await("descriptors are freed").until(() -> ProcFs.openFiles(node.pid()) < filesBefore + 10);
         } finally {
             clients.forEach(WireClient::close);
         }

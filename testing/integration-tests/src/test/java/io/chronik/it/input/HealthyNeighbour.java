@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.wire.RawKafka;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +55,6 @@ public final class HealthyNeighbour implements AutoCloseable {
     public void awaitProgress() {
         long before = roundTrips.get();
         Awaitility.await("the healthy client goes on")
-                .atMost(Duration.ofSeconds(20))
                 .until(() -> disturbed.get() != null || roundTrips.get() >= before + 2);
         assertThat(disturbed.get()).isNull();
     }

@@ -101,7 +101,6 @@ final class LimitedNode implements AutoCloseable {
     private static void whenLoaded(Supplier<List<Result>> request) {
         assertOk(Awaitility.await()
                 .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(90))
                 .until(
                         request::get,
                         results -> !(results.getFirst().error().exception() instanceof RetriableException)));

@@ -4,6 +4,7 @@ import static io.chronik.it.link.TopicContents.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.harness.Deadline;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -268,6 +269,6 @@ class DisasterRecoveryTest {
     }
 
     private static void shell(String script) {
-        Command.run(Duration.ofMinutes(1), List.of("sh", "-c", script)).expectSuccess();
+        Command.run(Deadline.get(), List.of("sh", "-c", script)).expectSuccess();
     }
 }

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 /// Real Apache Kafka brokers from `kafka.sh`, each also a controller. Ids start at 1.
 final class KafkaCluster implements Node, AutoCloseable {
     private static final String SCRIPT = Path.of("kafka.sh").toAbsolutePath().toString();
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     private final List<Integer> ports;
     private final List<Service> brokers = new ArrayList<>();
@@ -69,7 +68,6 @@ final class KafkaCluster implements Node, AutoCloseable {
     /// Waits until every broker is registered and every replica is in sync.
     KafkaCluster awaitHealthy() {
         ClusterProcess.await("a healthy Kafka cluster")
-                .atMost(START_TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> Clients.get(admin.describeCluster().nodes()).size() == ports.size() && isInSync());
         return this;

@@ -15,7 +15,6 @@ import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 @Tag("tools")
 @Order(3) // One of the longest.
 class KafkaMigrationTest {
-    private static final Duration LONG = Duration.ofMinutes(2);
 
     private final Path directory = TempDirs.create("chronik-it-migration");
     private final ShopLoad.Outcomes outcomes = new ShopLoad.Outcomes();
@@ -68,7 +66,6 @@ class KafkaMigrationTest {
     private void prepareHistory(KafkaCluster kafka) {
         billing.consume(kafka, () -> billing.count() >= 20);
         await("aborts and compaction")
-                .atMost(LONG)
                 .until(() -> !outcomes.aborted().isEmpty()
                         && TopicContents.read(kafka, PROFILES, COMMITTED).hasGaps());
         deleteClicks(kafka, 3);
@@ -83,9 +80,7 @@ class KafkaMigrationTest {
                 "old", CLICKS, topic -> topic.at("/partitions/0/endOffset").asLong() > 7);
         deleteClicks(kafka, 7);
         chronik.awaitTopic("old", ORDERS, topic -> topic.has("lagRecords") && topic.has("lagSeconds"));
-        await("a status without passing problems")
-                .atMost(LONG)
-                .untilAsserted(() -> page.runAsShown("chronik link status old"));
+        await("a status without passing problems").untilAsserted(() -> page.runAsShown("chronik link status old"));
         page.run("chronik link pause old");
         page.runAsShown("chronik link verify old");
 
@@ -105,9 +100,7 @@ class KafkaMigrationTest {
     private void assertApplicationsContinue(NodeProcess node) {
         int before = outcomes.committed().size();
         try (ShopLoad load = new ShopLoad(node, outcomes)) {
-            await("orders after the promotion")
-                    .atMost(LONG)
-                    .until(() -> outcomes.committed().size() >= before + 50);
+            await("orders after the promotion").until(() -> outcomes.committed().size() >= before + 50);
             load.stop();
         }
         await("the last transaction markers")

@@ -2,13 +2,11 @@ package io.chronik.it.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -35,14 +33,7 @@ final class LinkCommands {
 
     /// Runs a command that takes no connection options.
     static Command.Result execute(String line) {
-        String[] arguments = line.split(" ");
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(arguments)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(line.split(" "));
     }
 
     /// The result of a command, whatever its exit code.
@@ -57,7 +48,6 @@ final class LinkCommands {
     /// Waits until the status of one topic of the link satisfies `condition`, and returns it.
     JsonNode awaitTopic(String link, String topic, Predicate<JsonNode> condition) {
         return ClusterProcess.await("the status of " + topic)
-                .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> topicStatus(link, topic), status -> !status.isMissingNode() && condition.test(status));
     }

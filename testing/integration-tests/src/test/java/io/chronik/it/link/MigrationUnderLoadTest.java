@@ -194,10 +194,7 @@ class MigrationUnderLoadTest {
     }
 
     private static void await(String what, Callable<Boolean> condition) {
-        ClusterProcess.await(what)
-                .atMost(Duration.ofMinutes(3))
-                .pollInterval(Duration.ofMillis(500))
-                .until(condition);
+        ClusterProcess.await(what).pollInterval(Duration.ofMillis(500)).until(condition);
     }
 
     @SuppressWarnings("AnnotateFormatMethod")

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Program;
 import io.chronik.it.node.Service;
@@ -15,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,7 +33,6 @@ import java.util.stream.Collectors;
 /// which selects the first such command that has not run yet, or else the last one. Each runs in a shell of its own.
 /// A test ends with [#assertEveryCommandCovered], so a command that is added to the page must be added to the test.
 public final class ManualPage implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Path page;
     private final Path workDirectory;
@@ -137,7 +136,7 @@ public final class ManualPage implements AutoCloseable {
     }
 
     private Command.Result run(ShownCommand command, int exitCode) {
-        Command.Result result = Command.run(LIMIT, environment, "", shell(replaced(command.script())));
+        Command.Result result = Command.run(Deadline.get(), environment, "", shell(replaced(command.script())));
         assertThat(result.exitCode())
                 .as("the exit code of %s, which printed:\n%s\n%s", where(command), result.out(), result.err())
                 .isEqualTo(exitCode);

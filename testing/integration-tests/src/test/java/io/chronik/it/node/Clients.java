@@ -1,5 +1,6 @@
 package io.chronik.it.node;
 
+import io.chronik.harness.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,8 +23,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /// The official Java client, with settings as pairs: `consumer(node, "group.id", "g")`.
 public final class Clients {
-    private static final long ANSWER_SECONDS = 30;
-
     private Clients() {}
 
     public static Admin admin(Node node) {
@@ -90,24 +89,24 @@ public final class Clients {
     /// The result of an asynchronous call; what failed it is thrown as it is.
     public static <T> T get(Future<T> future) {
         try {
-            return future.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return future.get(Deadline.ms(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
             throw new IllegalStateException(e);
         } catch (TimeoutException e) {
-            throw new AssertionError("no answer in " + ANSWER_SECONDS + " s", e);
+            throw new AssertionError("no answer in " + Deadline.get(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
     }
 
-    /// Polls until at least `count` records have come, at most 30 s.
+    /// Polls until at least `count` records have come.
     public static <K, V> List<ConsumerRecord<K, V>> poll(KafkaConsumer<K, V> consumer, int count) {
         List<ConsumerRecord<K, V>> records = new ArrayList<>();
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS);
+        long deadlineNs = System.nanoTime() + Deadline.get().toNanos();
         while (records.size() < count) {
             if (System.nanoTime() > deadlineNs) {
                 throw new AssertionError("only " + records.size() + " of " + count + " records came");

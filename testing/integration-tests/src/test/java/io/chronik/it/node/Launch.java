@@ -2,6 +2,7 @@ package io.chronik.it.node;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +18,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
             "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
             "-XX:TieredStopAtLevel=1",
+            "-Dchronik.child.jvm.flags=-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=4",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-AOTReplayTraining",
@@ -37,8 +39,19 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
     static Launch of(Place place, Path directory, Map<String, String> settings, List<String> jvmArguments) {
         String kafka = System.getProperty("it.kafka");
         return kafka == null
-                ? chronik(chronikCommand("classes", jvmArguments), place, directory, settings)
+                ? chronik(chronikCommand("classes", jvmArguments), place, directory, apartFromTheHost(settings))
                 : kafka(kafka, place.port, directory, settings);
+    }
+
+    /// No test may depend on how full or how busy the host is. A node moves replicas and drops uploaded segments when
+    /// its disk fills, and its children yield the CPU to all other tests.
+    private static Map<String, String> apartFromTheHost(Map<String, String> settings) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        all.putIfAbsent("chronik.balancer.disk.percent", "100");
+        all.putIfAbsent("chronik.sql.nice", "0");
+        all.putIfAbsent("chronik.search.nice", "0");
+        if (all.containsKey("chronik.storage.url")) all.putIfAbsent("chronik.storage.disk.percent", "100");
+        return all;
     }
 
     /// `chronik` is the command up to and without its first argument.

@@ -1,5 +1,6 @@
 package io.chronik.it.node;
 
+import io.chronik.harness.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe, except for the observing methods.
 public final class NodeProcess implements Node, AutoCloseable {
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory;
     private final int port;
@@ -57,8 +56,6 @@ public final class NodeProcess implements Node, AutoCloseable {
     /// A `--set key=value` of every start from now on.
     public NodeProcess set(String key, String value) {
         settings.put(key, value);
-        // A node drops uploaded segments from a filling disk, and no test may depend on how full the host's is.
-        if (key.equals("chronik.storage.url")) settings.putIfAbsent("chronik.storage.disk.percent", "100");
         return this;
     }
 
@@ -105,7 +102,7 @@ public final class NodeProcess implements Node, AutoCloseable {
     public NodeProcess start() {
         CompletableFuture<Boolean> ready = launch();
         try {
-            if (!ready.get(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!ready.get(Deadline.ms(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("the node ended before it was ready:\n" + tail());
             }
         } catch (InterruptedException e) {
@@ -113,7 +110,7 @@ public final class NodeProcess implements Node, AutoCloseable {
             throw new IllegalStateException(e);
         } catch (ExecutionException | TimeoutException e) {
             kill();
-            throw new IllegalStateException("the node was not ready in " + START_TIMEOUT + ":\n" + tail(), e);
+            throw new IllegalStateException("the node was not ready in " + Deadline.get() + ":\n" + tail(), e);
         }
         return this;
     }
@@ -199,7 +196,7 @@ public final class NodeProcess implements Node, AutoCloseable {
 
     private int end(java.util.function.Consumer<Process> how) {
         how.accept(running());
-        return awaitExit(STOP_TIMEOUT);
+        return awaitExit(Deadline.get());
     }
 
     public boolean isAlive() {
@@ -296,7 +293,6 @@ public final class NodeProcess implements Node, AutoCloseable {
         children.forEach(ProcessHandle::destroyForcibly);
         // A zombie counts as alive, but has no command.
         Awaitility.await("the end of the node's children")
-                .atMost(STOP_TIMEOUT)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollInterval(Duration.ofMillis(5))

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /// The files of the Debian package and the image, with their Java runtime. All nodes and commands of the tests run
 /// from there, so that what is tested is what is shipped. `-Dit.home` names another such directory.
@@ -18,6 +19,16 @@ public final class Program {
         if (!Files.isDirectory(home))
             throw new IllegalStateException(home + " does not exist; testing/integration-tests/run.sh builds it");
         return home;
+    }
+
+    /// The directory that Maven builds, from which the packages are made. It has no runtime and no AOT caches.
+    public static Path distribution() {
+        Path target = Path.of("../../apps/cli/target").toAbsolutePath().normalize();
+        try (Stream<Path> launchers = Files.find(target, 4, (path, _) -> path.endsWith("bin/chronik"))) {
+            return launchers.findFirst().orElseThrow().resolve("../..").normalize();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public static Path launcher() {

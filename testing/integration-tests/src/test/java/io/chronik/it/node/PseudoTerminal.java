@@ -2,6 +2,7 @@ package io.chronik.it.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import org.awaitility.Awaitility;
 
 /// Runs a program on a terminal of 100 columns, through util-linux's `script`.
 public final class PseudoTerminal implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Path transcript;
     private final Process process;
@@ -46,7 +46,6 @@ public final class PseudoTerminal implements AutoCloseable {
     /// Waits until the program prints `text` after the text that was last expected.
     public void expect(String text) throws IOException {
         Awaitility.await()
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(() -> assertThat(output().substring(seen)).contains(text));
         seen = output().indexOf(text, seen) + text.length();
@@ -58,7 +57,7 @@ public final class PseudoTerminal implements AutoCloseable {
 
     public int awaitExit() {
         return process.onExit()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(Deadline.get().toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .exitValue();
     }

@@ -46,7 +46,6 @@ import org.junit.jupiter.api.Timeout;
 class BankRestoreTest {
     private static final int RESTORES = Soak.length(2, 20);
     private static final int JOBS = 3;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Path directory = TempDirs.create("chronik-it-bank");
     private final String url = "file://" + directory.resolve("store");
@@ -137,7 +136,7 @@ class BankRestoreTest {
     }
 
     private void orderUntil(KafkaProducer<String, String> orders, BooleanSupplier isDone) {
-        Awaitility.await().atMost(LIMIT).pollInterval(Duration.ofMillis(25)).until(() -> {
+        Awaitility.await().pollInterval(Duration.ofMillis(25)).until(() -> {
             for (int index = 0; index < JOBS; index++) {
                 var _ = orders.send(
                         new ProducerRecord<>("orders", index, null, String.valueOf(1 + random.nextInt(1_000))));
@@ -155,10 +154,8 @@ class BankRestoreTest {
 
     /// Each order below its job's offset is debited once, no other is, and the savings have that money.
     private long audit() {
-        List<Long> offsets = Awaitility.await("the downloaded offsets")
-                .atMost(LIMIT)
-                .ignoreExceptions()
-                .until(this::jobOffsets, _ -> true);
+        List<Long> offsets =
+                Awaitility.await("the downloaded offsets").ignoreExceptions().until(this::jobOffsets, _ -> true);
         List<String> ordered = read("orders").stream()
                 .filter(order -> order.offset() < offsets.get(order.partition()))
                 .map(order -> idOf(order) + "=" + order.value())
@@ -248,7 +245,7 @@ class BankRestoreTest {
 
         void stop() {
             thread.interrupt();
-            Awaitility.await().atMost(LIMIT).until(() -> !thread.isAlive());
+            Awaitility.await().until(() -> !thread.isAlive());
             producer.close(Duration.ZERO);
             consumer.close(CloseOptions.timeout(Duration.ZERO));
         }

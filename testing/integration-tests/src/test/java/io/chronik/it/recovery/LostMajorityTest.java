@@ -3,6 +3,7 @@ package io.chronik.it.recovery;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.manual.ManualPage;
@@ -142,7 +143,7 @@ class LostMajorityTest {
             secured.awaitInSync(topic);
             produced.add(secured, 10).assertAllThere(secured);
             var _ = secured.node(1).launch();
-            assertThat(secured.node(1).awaitExit(ClusterProcess.SOON)).isEqualTo(1);
+            assertThat(secured.node(1).awaitExit(Deadline.get())).isEqualTo(1);
             assertThat(secured.node(1).tail()).contains("is fenced");
         }
     }
@@ -203,7 +204,7 @@ class LostMajorityTest {
         cluster.start(LOST);
         cluster.start(List.of(1));
         for (int id : LOST) {
-            assertThat(cluster.node(id).awaitExit(ClusterProcess.SOON)).isNotZero();
+            assertThat(cluster.node(id).awaitExit(Deadline.get())).isNotZero();
             assertThat(cluster.node(id).logLines())
                     .anyMatch(line -> line.contains("is fenced: its cluster was recovered"));
         }
@@ -211,7 +212,7 @@ class LostMajorityTest {
         NodeProcess old = cluster.node(2);
         Map<String, Long> before = DirectoryDigest.of(old.dataDir());
         var _ = old.launch();
-        assertThat(old.awaitExit(ClusterProcess.SOON)).isEqualTo(1);
+        assertThat(old.awaitExit(Deadline.get())).isEqualTo(1);
         assertThat(DirectoryDigest.of(old.dataDir())).isEqualTo(before);
     }
 

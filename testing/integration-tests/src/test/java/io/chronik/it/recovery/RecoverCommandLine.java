@@ -1,9 +1,9 @@
 package io.chronik.it.recovery;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +16,6 @@ public final class RecoverCommandLine {
         command.addAll(List.of("cluster", "recover"));
         directories.forEach(directory -> command.addAll(List.of("--data-dir", directory.toString())));
         command.addAll(List.of(options));
-        return Command.run(Duration.ofMinutes(1), command);
+        return Command.run(Deadline.get(), command);
     }
 }

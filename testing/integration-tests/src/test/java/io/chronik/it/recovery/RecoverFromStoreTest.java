@@ -2,6 +2,7 @@ package io.chronik.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
@@ -106,6 +107,6 @@ class RecoverFromStoreTest {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
         command.addAll(List.of("-b", survivor.bootstrap()));
-        return Command.run(Duration.ofMinutes(2), command).expectSuccess().out();
+        return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 }

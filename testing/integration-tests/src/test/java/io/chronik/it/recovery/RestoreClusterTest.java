@@ -55,9 +55,9 @@ import org.junit.jupiter.api.Test;
 /// docs/operations/restore.md says. Prints what it measured. The store is a directory, and SeaweedFS in a nightly run.
 @Tag("cluster")
 class RestoreClusterTest {
+    private static final Duration RESTORE_LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = Soak.NIGHTLY ? 1_000 : 60;
     private static final long INTERVAL_MS = Soak.NIGHTLY ? 30_000 : 12_000;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PREFIX = "backup";
     private static final String GROUP = "billing";
     private static final List<String> TOPICS = List.of("orders", "balances");
@@ -124,14 +124,13 @@ class RestoreClusterTest {
         System.out.printf(
                 "restore of %d partitions: nodes ready after %d ms, all partitions written after %d ms, lost the last %d ms of %d allowed, %d records acknowledged%n",
                 PARTITIONS, ready.toMillis(), serving.toMillis(), lostMs, INTERVAL_MS, acknowledged.size());
-        assertThat(serving).isLessThan(LIMIT);
+        assertThat(serving).isLessThan(RESTORE_LIMIT);
         assertThat(lostMs).isLessThanOrEqualTo(INTERVAL_MS);
         groupsAclsAndSchemasWork();
         TOPICS.forEach(restored::awaitInSync);
         assertThat(restored.describe("orders").partitions())
                 .allMatch(partition -> partition.isr().size() == 3);
         Awaitility.await("a backup point of the new cluster")
-                .atMost(LIMIT.multipliedBy(2))
                 .until(() -> newestPoint()
                         .flatMap(point -> point.image().tiers().restores().cluster())
                         .isPresent());
@@ -152,7 +151,6 @@ class RestoreClusterTest {
         // When
         for (String line : List.of("restoring the cluster from a backup", "took over the object store")) {
             NodeProcess controller = Awaitility.await(line)
-                    .atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> logging(line), Optional::isPresent)
                     .orElseThrow();
@@ -196,9 +194,7 @@ class RestoreClusterTest {
         Clients.get(source.admin()
                 .alterConsumerGroupOffsets(GROUP, Map.of(FIRST, new OffsetAndMetadata(1, Optional.of(0), "")))
                 .all());
-        Awaitility.await("a schema")
-                .atMost(LIMIT)
-                .until(() -> register(source, "string").contains("\"id\":1"));
+        Awaitility.await("a schema").until(() -> register(source, "string").contains("\"id\":1"));
     }
 
     /// Returns the time of the destruction. The load has run for longer than one interval by then.
@@ -225,7 +221,7 @@ class RestoreClusterTest {
     private boolean isTimeToDestroy(long beganMs, int sent, boolean atAnyTime) {
         long loadMs = System.currentTimeMillis() - beganMs;
         if (loadMs < INTERVAL_MS * 5 / 4) return false;
-        if (atAnyTime || loadMs > LIMIT.toMillis()) return true;
+        if (atAnyTime || loadMs > RESTORE_LIMIT.toMillis()) return true;
         return sent % 50 == 0
                 && newestPoint()
                         .filter(point -> point.recoveryPointMs() > System.currentTimeMillis() - INTERVAL_MS * 3 / 4)
@@ -260,13 +256,10 @@ class RestoreClusterTest {
             assertThatThrownBy(() -> member.partitionsFor("payroll")).isInstanceOf(TopicAuthorizationException.class);
         }
         Awaitility.await("the schema")
-                .atMost(LIMIT)
                 .until(() -> Pages.get(restored.node(2).httpAddress(), "/schemas/ids/1")
                         .body()
                         .contains("string"));
-        Awaitility.await("a new schema")
-                .atMost(LIMIT)
-                .until(() -> register(restored, "long").contains("\"id\":100002"));
+        Awaitility.await("a new schema").until(() -> register(restored, "long").contains("\"id\":100002"));
     }
 
     private Optional<BackupPoint> newestPoint() {

@@ -2,13 +2,13 @@ package io.chronik.it.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// `clients/README.md` describes the programs.
 @Tag("files")
 class RegistryClientsTest {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> CLIENTS = List.of("python", "js", "go");
     private static final List<String> FORMATS = List.of("avro", "json", "protobuf");
     private static final List<String> TOPICS =
@@ -133,7 +132,7 @@ class RegistryClientsTest {
     private static List<String> run(List<String> program, String... arguments) {
         List<String> command =
                 Stream.concat(program.stream(), Stream.of(arguments)).toList();
-        return Command.run(LIMIT, ENVIRONMENT, "", command)
+        return Command.run(Deadline.get(), ENVIRONMENT, "", command)
                 .expectSuccess()
                 .out()
                 .lines()

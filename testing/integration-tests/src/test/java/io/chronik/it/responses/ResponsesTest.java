@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 /// Every field of every response equals what Kafka responded, unless `differences.tsv` says why not.
 @Tag("node")
 class ResponsesTest {
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMillis(Long.getLong("it.await.ms", 30_000));
 
     private static final String AUTHORIZER = "authorizer.class.name";
 
@@ -116,7 +115,6 @@ class ResponsesTest {
             return Awaitility.await()
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
-                    .atMost(AWAIT_TIMEOUT)
                     .until(() -> unexplained(exchange), List::isEmpty);
         } catch (ConditionTimeoutException stillDifferent) {
             return unexplained(exchange);

@@ -99,7 +99,6 @@ final class ScenarioRun {
         JsonNode response = Awaitility.await()
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofMinutes(1))
                 .until(once, received -> !TRANSIENT.matcher(received.toString()).find());
         step.captures().forEach((name, pointer) -> variables.put(name, response.requiredAt("/" + pointer)));
         return new Normalizer(step.api(), port, suffix, variables, known).normalize(response);

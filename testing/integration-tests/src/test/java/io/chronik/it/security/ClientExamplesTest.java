@@ -2,6 +2,7 @@ package io.chronik.it.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,6 @@ class ClientExamplesTest {
     private static final String PYTHON = "python/produce_and_consume.py";
     private static final String GO = "go/main.go";
     private static final String JAVASCRIPT = "javascript/produce-and-consume.js";
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Path directory = TempDirs.create("chronik-it-examples");
 
@@ -134,7 +133,7 @@ class ClientExamplesTest {
             programs.forEach((language, command) -> {
                 Map<String, String> own = new HashMap<>(environment);
                 own.put("TOPIC", "greetings-" + language);
-                runs.put(language, threads.submit(() -> Command.run(LIMIT, own, "", command)));
+                runs.put(language, threads.submit(() -> Command.run(Deadline.get(), own, "", command)));
             });
         }
         for (var run : runs.entrySet()) {

@@ -53,7 +53,6 @@ class IcebergSecurityTest {
         node = new SaslNode(0, process -> {
             process.set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                     .set("super.users", "User:admin")
-                    .set("chronik.sql.nice", "0")
                     .environment("AWS_EC2_METADATA_DISABLED", "true");
             for (String setting : SeaweedFs.settings(store.endpoint(), "secured"))
                 process.set(setting.split("=", 2)[0], setting.split("=", 2)[1]);
@@ -78,7 +77,7 @@ class IcebergSecurityTest {
                 Clients.get(producer.send(new ProducerRecord<>(topic, "{\"salary\":1}")));
         }
         for (String table : List.of("sales", "listed", "owned", "renamed"))
-            await(table).atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertHasItsRow(table));
+            await(table).untilAsserted(() -> assertHasItsRow(table));
     }
 
     @Test

@@ -2,10 +2,10 @@ package io.chronik.it.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Command;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /// Clients in other languages authenticate with each SASL mechanism that they support.
 @Tag("files")
 class OtherClientsLoginTest {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final List<String> WITH_PASSWORDS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
 
     @SuppressWarnings("NullAway.Init")
@@ -36,7 +35,7 @@ class OtherClientsLoginTest {
         List<String> command = new ArrayList<>(program);
         String topic = "login-" + System.nanoTime();
         command.addAll(List.of(node.bootstrap(), topic, mechanism, "alice", password));
-        return Command.run(LIMIT, command);
+        return Command.run(Deadline.get(), command);
     }
 
     private static void logsIn(List<String> program, String mechanism, String password) {

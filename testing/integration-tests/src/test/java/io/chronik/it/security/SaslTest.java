@@ -24,12 +24,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The official Java clients authenticate with each SASL mechanism, to a node that is configured as in Kafka's
 /// documentation.
 @Tag("node")
+@Isolated("measures time")
 class SaslTest {
     @SuppressWarnings("NullAway.Init")
     private static SaslNode node;

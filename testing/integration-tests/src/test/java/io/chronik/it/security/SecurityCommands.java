@@ -1,13 +1,11 @@
 package io.chronik.it.security;
 
-import io.chronik.cli.Chronik;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,13 +86,6 @@ public record SecurityCommands(Path files, Node node) {
     }
 
     static Command.Result chronik(String line) {
-        String[] args = line.split(" ");
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(args)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(line.split(" "));
     }
 }

@@ -2,17 +2,15 @@ package io.chronik.it.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +26,6 @@ class SecurityCommandsTest {
     private static final NodeProcess NODE = Nodes.quick(NodeProcess.in(DIRECTORY))
             .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .set("super.users", "User:ANONYMOUS");
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /// Runs a command in a terminal, and answers each question that ends with a colon.
     private static final String TYPIST = """
@@ -92,12 +88,12 @@ class SecurityCommandsTest {
     void aPasswordComesThroughAPipe() {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of("security", "user", "set", "pipe", "-b", NODE.bootstrap()));
-        assertThat(Command.run(LIMIT, Map.of(), "geheim\n", command)
+        assertThat(Command.run(Deadline.get(), Map.of(), "geheim\n", command)
                         .expectSuccess()
                         .out())
                 .startsWith("USER")
                 .doesNotContain("geheim");
-        Command.Result empty = Command.run(LIMIT, Map.of(), "\n", command);
+        Command.Result empty = Command.run(Deadline.get(), Map.of(), "\n", command);
         assertThat(empty.exitCode()).isEqualTo(1);
         assertThat(empty.err()).isEqualTo("chronik: the password is empty\n");
     }
@@ -109,8 +105,8 @@ class SecurityCommandsTest {
         command.addAll(List.of("security", "user", "set", "typed", "-b", NODE.bootstrap()));
 
         // When: the typist types each word when the terminal has asked for it
-        Command.Result same = Command.run(LIMIT, Map.of("WORDS", "geheim geheim"), "", command);
-        Command.Result other = Command.run(LIMIT, Map.of("WORDS", "geheim anders"), "", command);
+        Command.Result same = Command.run(Deadline.get(), Map.of("WORDS", "geheim geheim"), "", command);
+        Command.Result other = Command.run(Deadline.get(), Map.of("WORDS", "geheim anders"), "", command);
 
         // Then
         assertThat(same.expectSuccess().out())
@@ -216,12 +212,6 @@ class SecurityCommandsTest {
         List<String> args = new ArrayList<>(List.of("security"));
         args.addAll(List.of(line.split(" ")));
         args.addAll(List.of("-b", NODE.bootstrap()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine("security")
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(args.toArray(String[]::new));
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(args.toArray(String[]::new));
     }
 }

@@ -66,9 +66,7 @@ class UnauthenticatedFloodTest {
         List<Double> calm = new ArrayList<>();
         List<Double> kept = new ArrayList<>();
         try (SteadyLoad load = new SteadyLoad(2, "records", ann)) {
-            Awaitility.await("producers are warm")
-                    .atMost(Duration.ofMinutes(2))
-                    .until(() -> load.acknowledged() > 5_000);
+            Awaitility.await("producers are warm").until(() -> load.acknowledged() > 5_000);
             try (UnauthenticatedFlood first = new UnauthenticatedFlood(address, tls)) {
                 first.come(STRANGERS, WINDOW);
             }

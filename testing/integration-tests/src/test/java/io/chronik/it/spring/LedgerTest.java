@@ -4,6 +4,7 @@ import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Clients;
@@ -107,7 +108,7 @@ class LedgerTest {
 
     private static void awaitEntries(int atLeast, ClusterProcess cluster, String topic, Service ledger) {
         ClusterProcess.await(atLeast + " entries")
-                .atMost(LIMIT)
+                .atMost(Deadline.after(Duration.ofMinutes(3)))
                 .pollInterval(Duration.ofMillis(200))
                 .untilAsserted(() -> assertThat(entries(cluster, topic, READ_COMMITTED))
                         .as(ledger::tail)

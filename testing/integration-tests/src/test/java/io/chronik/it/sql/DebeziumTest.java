@@ -18,7 +18,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,11 +31,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Follows `docs/debezium.md` with its own files, while rows change. PostgreSQL judges whether each cell is its value.
 @Tag("ecosystem")
-@Timeout(600)
 class DebeziumTest {
     private static final Path PAGE = Path.of("../../docs/debezium.md");
     private static final String TOPIC = "shop.public.items";
@@ -102,7 +99,6 @@ class DebeziumTest {
             try (Service worker = worker().start()) {
                 change(database, 300);
                 Awaitility.await("the snapshot")
-                        .atMost(Duration.ofMinutes(3))
                         .ignoreExceptions()
                         .until(() ->
                                 !node.query("SELECT id FROM " + LATEST).rows().isEmpty());
@@ -189,7 +185,6 @@ class DebeziumTest {
     private void awaitMarker(Statement sql, int id, Service worker) throws SQLException {
         sql.execute("INSERT INTO items (id) VALUES (" + id + ")");
         Awaitility.await()
-                .atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(icebergRows().stream().map(row -> row.get("id")))
                         .as(() -> new TableReader(node.process()).status(TOPIC) + "\n" + worker.tail())
                         .contains(String.valueOf(id)));

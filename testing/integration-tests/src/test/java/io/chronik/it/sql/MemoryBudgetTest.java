@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -224,7 +225,7 @@ class MemoryBudgetTest {
         List<String> command = new ArrayList<>(cgroup == null ? List.of() : cgroup.prefix());
         command.add(LAUNCHER.toString());
         command.addAll(List.of((arguments + " -b " + node.bootstrap()).split(" ", -1)));
-        return Command.run(Duration.ofMinutes(1), command);
+        return Command.run(Deadline.get(), command);
     }
 
     private JsonNode get(String path) throws IOException {
@@ -243,7 +244,7 @@ class MemoryBudgetTest {
 
     private static void await(ThrowingRunnable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofMinutes((long) (5 + 5 * SCALE)))
+                .atMost(Deadline.after(Duration.ofMinutes((long) (3 + 5 * SCALE))))
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .untilAsserted(assertion);

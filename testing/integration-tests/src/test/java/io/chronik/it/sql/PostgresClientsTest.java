@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Command;
 import java.math.BigDecimal;
@@ -14,7 +15,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,16 +23,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// PostgreSQL's clients, from their packages, and queries like those of Grafana, DBeaver and Metabase.
 @Tag("node")
-@Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresClientsTest {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /// How Grafana asks whether a schema is on the search path.
     private static final String ON_PATH = """
@@ -80,7 +77,8 @@ class PostgresClientsTest {
         try {
             node.awaitQueries(1, 0);
 
-            Command.run(LIMIT, List.of("sh", "-c", "kill -INT " + psql.pid())).expectSuccess();
+            Command.run(Deadline.get(), List.of("sh", "-c", "kill -INT " + psql.pid()))
+                    .expectSuccess();
 
             assertThat(new String(psql.getErrorStream().readAllBytes(), UTF_8)).contains("ERROR:", "cancel");
             node.awaitQueries(0, 0);
@@ -175,7 +173,7 @@ class PostgresClientsTest {
     void nodePostgresPassesArraysAndReadsValues() {
         OtherClients.install("js");
         Command.run(
-                        LIMIT,
+                        Deadline.get(),
                         List.of(
                                 "node",
                                 OtherClients.SCRIPTS.resolve("js/postgres.js").toString(),
@@ -285,11 +283,11 @@ class PostgresClientsTest {
         OtherClients.install("python");
         List<String> line = new ArrayList<>(OtherClients.python(program));
         line.addAll(List.of(arguments));
-        Command.run(LIMIT, line).expectSuccess();
+        Command.run(Deadline.get(), line).expectSuccess();
     }
 
     private List<String> psql(String... commands) {
-        return Command.run(LIMIT, SqlNode.psql(node.postgresUrl(), commands))
+        return Command.run(Deadline.get(), SqlNode.psql(node.postgresUrl(), commands))
                 .expectSuccess()
                 .out()
                 .lines()

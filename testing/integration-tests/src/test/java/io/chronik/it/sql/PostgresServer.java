@@ -1,16 +1,15 @@
 package io.chronik.it.sql;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.TempDirs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /// An empty PostgreSQL server on loopback.
 final class PostgresServer implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int NOT_INSTALLED = 3;
 
     private final Path directory = TempDirs.create("chronik-it-postgresql");
@@ -33,7 +32,8 @@ final class PostgresServer implements AutoCloseable {
 
     private Command.Result run(String action, String... settings) {
         Stream<String> start = Stream.of("./postgresql.sh", action, directory.toString(), String.valueOf(port));
-        return Command.run(LIMIT, Stream.concat(start, Stream.of(settings)).toList());
+        return Command.run(
+                Deadline.get(), Stream.concat(start, Stream.of(settings)).toList());
     }
 
     @Override

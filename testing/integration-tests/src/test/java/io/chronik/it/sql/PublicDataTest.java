@@ -19,11 +19,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Octokit's examples of GitHub's webhooks and the Vega datasets come back from `SELECT *` value for value.
 @Tag("ecosystem")
-@Timeout(900)
 class PublicDataTest {
     private static final Path PACKAGES = OtherClients.CACHE.resolve("datasets/node_modules");
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]\\d\\d:\\d\\d:\\d\\d.*)?");

@@ -4,6 +4,7 @@ import static io.chronik.it.sql.SqlNode.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -18,7 +19,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -46,12 +46,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 
 /// Three nodes that require TLS of clients and of each other. Each partition has one replica, so a query has to reach
 /// all nodes. Ann may read `sales` and `bulk`, and describe `listed`. Bob may read `sales`, but may not run SQL.
 @Tag("cluster")
-@Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
@@ -69,8 +67,7 @@ class SecuredSqlTest {
     void start() throws IOException {
         cluster.node(1)
                 .set("chronik.sql.postgres.listener", "127.0.0.1:" + postgresPort)
-                .set("chronik.sql.grant.required", "true")
-                .set("chronik.sql.nice", "0");
+                .set("chronik.sql.grant.required", "true");
         cluster.start().awaitHealthy(3);
         Admin admin = cluster.admin();
         Clients.get(admin.createTopics(List.of(
@@ -226,7 +223,7 @@ class SecuredSqlTest {
     private Command.Result psql(String user, String query) {
         String url = "postgresql://%s:%s@127.0.0.1:%d/chronik?sslmode=verify-full&sslrootcert=%s"
                 .formatted(user, PASSWORD, postgresPort, files.resolve("authority.pem"));
-        return Command.run(Duration.ofMinutes(2), SqlNode.psql(url, query));
+        return Command.run(Deadline.get(), SqlNode.psql(url, query));
     }
 
     private HttpResponse<String> post(String user, String query) throws Exception {

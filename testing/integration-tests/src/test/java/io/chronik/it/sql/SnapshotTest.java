@@ -19,11 +19,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /// Transactions write an amount to one topic and its negation to another, so the sum of both is zero in any snapshot.
 @Tag("cluster")
-@Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SnapshotTest {
     private static final int NODES = 3;

@@ -41,8 +41,7 @@ final class SqlNode implements AutoCloseable {
     SqlNode(String... settings) {
         process.set("chronik.sql.postgres.listener", "127.0.0.1:" + postgresPort)
                 .set("chronik.storage.url", directory.resolve("store").toUri().toString())
-                .set("chronik.sql.threads", "1")
-                .set("chronik.sql.nice", "0");
+                .set("chronik.sql.threads", "1");
         for (String setting : settings) process.set(setting.split("=", 2)[0], setting.split("=", 2)[1]);
         process.start();
         try (var producer = Clients.producer(process)) {
@@ -114,7 +113,6 @@ final class SqlNode implements AutoCloseable {
 
     static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(40))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions()

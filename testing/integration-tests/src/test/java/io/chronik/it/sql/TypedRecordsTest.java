@@ -11,6 +11,7 @@ import io.chronik.admin.record.FilterMatcher;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -43,12 +44,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Every reader of a topic gets the values that the format's own library reads with the latest schema. The seeds are
 /// `-Dit.records.seeds` from `-Dit.seed` on.
 @Tag("node")
-@Timeout(1_800)
 class TypedRecordsTest {
     private static final long FIRST_SEED = Long.getLong("it.seed", 0);
     private static final int SEEDS = Integer.getInteger("it.records.seeds", 1);
@@ -76,7 +75,7 @@ class TypedRecordsTest {
     }
 
     @AutoClose
-    private final SqlNode node = new SqlNode("chronik.sql.parquet.settle.ms=50", "chronik.search.nice=0");
+    private final SqlNode node = new SqlNode("chronik.sql.parquet.settle.ms=50");
 
     private final Random order = new Random(FIRST_SEED);
 
@@ -165,7 +164,7 @@ class TypedRecordsTest {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of("consume", each.topic, "-b", node.process().bootstrap(), "-e", "-f", "%s\\n"));
         command.addAll(List.of(options));
-        Command.Result result = Command.run(Duration.ofMinutes(1), command);
+        Command.Result result = Command.run(Deadline.get(), command);
         result.expectSuccess();
         return new String(result.out().getBytes(ISO_8859_1), UTF_8).lines();
     }
@@ -226,7 +225,6 @@ class TypedRecordsTest {
     private void checkSearch(Case each, Map.Entry<String, String> leaf) {
         Map<String, Object> query = Map.of("query", Map.of("term", Map.of(leaf.getKey(), leaf.getValue())));
         JsonNode result = Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> JsonValues.parse(

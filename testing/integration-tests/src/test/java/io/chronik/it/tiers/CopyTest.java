@@ -43,11 +43,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /// Kafka's admin client moves the start of tiered partitions, on a node with a directory store.
 @Tag("node")
-@Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopyTest {
     private static final int PARTITIONS = Soak.NIGHTLY ? 1_000 : 100;
@@ -59,7 +57,6 @@ class CopyTest {
             "log.retention.check.interval.ms=100",
             "remote.log.manager.task.interval.ms=100",
             "chronik.storage.url=" + directory.resolve("store").toUri(),
-            "chronik.storage.disk.percent=100",
             "chronik.storage.upload.interval.ms=100");
     private final Node address = new Address(cluster.port(1));
     private final Admin admin = Clients.admin(address);
@@ -214,9 +211,6 @@ class CopyTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(90))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(50))
-                .untilAsserted(assertion);
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50)).untilAsserted(assertion);
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.it.tiers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -26,12 +27,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A queue on a tiered topic that is backed up.
 @Tag("node")
-@Timeout(180)
 class HeldJobsTest {
     private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
 
@@ -52,7 +51,7 @@ class HeldJobsTest {
             set(admin, ConfigResource.Type.GROUP, "workers", "chronik.share.delay.enable", "true");
             eventually(() -> assertThat(admin.alterShareGroupOffsets("workers", Map.of(JOBS, 0L))
                             .all())
-                    .succeedsWithin(Duration.ofSeconds(30)));
+                    .succeedsWithin(Deadline.get()));
             for (String due :
                     List.of("0", Instant.now().plus(Duration.ofDays(1)).toString())) {
                 ProducerRecord<String, String> job = new ProducerRecord<>("jobs", "remind");
@@ -100,7 +99,7 @@ class HeldJobsTest {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
         command.addAll(List.of("-b", node.bootstrap()));
-        return Command.run(Duration.ofMinutes(1), command).expectSuccess().out();
+        return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 
     private static void set(Admin admin, ConfigResource.Type type, String name, String key, String value) {
@@ -116,6 +115,6 @@ class HeldJobsTest {
     }
 
     private static void eventually(Runnable assertion) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion::run);
+        Awaitility.await().untilAsserted(assertion::run);
     }
 }

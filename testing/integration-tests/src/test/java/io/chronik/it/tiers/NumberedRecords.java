@@ -2,6 +2,7 @@ package io.chronik.it.tiers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
@@ -29,7 +30,6 @@ import org.apache.kafka.common.TopicPartition;
 /// moved or changed therefore shows in [Reader].
 final class NumberedRecords implements AutoCloseable {
     static final int RECORD_BYTES = 8 * 1024;
-    static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("it.tiers.patience.seconds", 120));
 
     private final Node node;
     private final List<TopicPartition> partitions;
@@ -52,7 +52,7 @@ final class NumberedRecords implements AutoCloseable {
                 "request.timeout.ms",
                 10_000,
                 "delivery.timeout.ms",
-                (int) PATIENCE.toMillis());
+                (int) Deadline.ms());
     }
 
     /// Adds `bytes` to each partition, runs `meanwhile` when half of them are sent, and waits for all acknowledgements.
@@ -75,7 +75,6 @@ final class NumberedRecords implements AutoCloseable {
         Map<TopicPartition, OffsetSpec> query =
                 partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.earliestLocal()));
         ClusterProcess.await("old records have left the disks")
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(200))
                 .untilAsserted(() -> assertThat(
                                 Clients.get(admin.listOffsets(query).all()).values())
@@ -122,7 +121,7 @@ final class NumberedRecords implements AutoCloseable {
         }
 
         void readUntil(String what, BooleanSupplier done) {
-            long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+            long deadlineNs = System.nanoTime() + Deadline.get().toNanos();
             while (!done.getAsBoolean()) {
                 assertThat(System.nanoTime() - deadlineNs)
                         .as("waiting for %s, at offsets %s", what, Arrays.toString(nextOffsets))

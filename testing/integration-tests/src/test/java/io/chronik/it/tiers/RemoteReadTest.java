@@ -51,11 +51,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /// Kafka's clients read records that are only in a directory store, from two nodes with the smallest cache.
 @Tag("node")
-@Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RemoteReadTest {
     private static final String RATE = "remote.log.manager.fetch.max.bytes.per.second";
@@ -245,8 +243,7 @@ class RemoteReadTest {
             assertThat(consumer.position(partition)).isZero();
 
             Files.move(aside, objects);
-            await().atMost(Duration.ofSeconds(30))
-                    .pollInSameThread()
+            await().pollInSameThread()
                     .ignoreExceptions()
                     .until(() -> Clients.poll(consumer, 3).getFirst().offset() == 0);
         }
@@ -323,9 +320,6 @@ class RemoteReadTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(60))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .untilAsserted(assertion);
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20)).untilAsserted(assertion);
     }
 }

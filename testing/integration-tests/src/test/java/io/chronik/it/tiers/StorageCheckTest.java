@@ -2,6 +2,7 @@ package io.chronik.it.tiers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.objectstore.s3.FaultyProxy;
@@ -9,7 +10,6 @@ import io.chronik.objectstore.s3.FaultyProxy.Respond;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +125,6 @@ class StorageCheckTest {
         command.addAll(NodeProcess.chronik());
         command.addAll(List.of("storage", "check"));
         command.addAll(List.of(arguments));
-        return Command.run(Duration.ofMinutes(2), command);
+        return Command.run(Deadline.get(), command);
     }
 }

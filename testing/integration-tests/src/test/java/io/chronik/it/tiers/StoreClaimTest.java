@@ -3,18 +3,15 @@ package io.chronik.it.tiers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.cli.Chronik;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two clusters on one directory store.
 @Tag("node")
 class StoreClaimTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     @TempDir
     private Path directory;
@@ -40,7 +36,7 @@ class StoreClaimTest {
                 for (int i = 0; i < 3; i++)
                     Clients.get(producer.send(new ProducerRecord<>("orders", new byte[600_000])));
             }
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> segments() >= 2);
+            await().ignoreExceptions().until(() -> segments() >= 2);
             second.start();
             awaitLine(second, "belongs to another cluster");
             Files.write(Files.createDirectories(directory.resolve("store/pins")).resolve("gone"), new byte[30]);
@@ -64,7 +60,7 @@ class StoreClaimTest {
                             .expectSuccess()
                             .out())
                     .doesNotContain("gone");
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> segments() == 0);
+            await().ignoreExceptions().until(() -> segments() == 0);
         }
     }
 
@@ -91,17 +87,10 @@ class StoreClaimTest {
     }
 
     private static void awaitLine(NodeProcess node, String text) {
-        await(text).atMost(PATIENCE).until(() -> node.logLines().stream().anyMatch(line -> line.contains(text)));
+        await(text).until(() -> node.logLines().stream().anyMatch(line -> line.contains(text)));
     }
 
     private static Command.Result chronik(Node node, String line) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        String[] arguments = (line + " -b " + node.bootstrap()).split(" ");
-        int exitCode = Chronik.commandLine(arguments)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Cli.run(node, line.split(" "));
     }
 }

@@ -173,7 +173,6 @@ class TieredClusterTest {
 
     private static void awaitNamed(Admin admin, NodeProcess node, String words) {
         ClusterProcess.await("'" + words + "' in health and the log")
-                .atMost(NumberedRecords.PATIENCE)
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> isNamed(admin, 1, node, words));
     }

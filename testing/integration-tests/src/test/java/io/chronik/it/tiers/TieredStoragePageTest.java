@@ -2,6 +2,7 @@ package io.chronik.it.tiers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Command;
@@ -11,7 +12,6 @@ import io.chronik.it.node.Pages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ class TieredStoragePageTest {
 
     private static Command.Result chronik(NodeProcess node, String... words) {
         return Command.run(
-                Duration.ofMinutes(2),
+                Deadline.get(),
                 Stream.of(NodeProcess.chronik(), List.of(words), List.of("-b", node.bootstrap()))
                         .flatMap(List::stream)
                         .toList());

@@ -1,18 +1,17 @@
 package io.chronik.it.tools;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /// Runs the tools of Kafka, each as a process of its own.
 final class KafkaTools {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Path INSTALL = Path.of("tools", "install.sh").toAbsolutePath();
 
     private final Path directory;
@@ -46,7 +45,7 @@ final class KafkaTools {
                 classPath,
                 mainClass));
         command.addAll(List.of(arguments));
-        return Command.run(LIMIT, Map.of(), input, command);
+        return Command.run(Deadline.get(), Map.of(), input, command);
     }
 
     /// What a tool prints that has to succeed.

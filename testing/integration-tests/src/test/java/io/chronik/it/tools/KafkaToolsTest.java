@@ -216,7 +216,6 @@ class KafkaToolsTest {
         Path segment = segmentOf(topic);
         // A busy log writes its file late, and trims the preallocated space once it is idle.
         Awaitility.await("the file ends with its last batch")
-                .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
                 .until(() -> Files.size(segment) % 4096 != 0);
         String dump = tool(

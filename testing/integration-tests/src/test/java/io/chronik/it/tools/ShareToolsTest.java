@@ -31,7 +31,6 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ShareToolsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     private final Path directory = TempDirs.create("chronik-it-share-tools");
     private final NodeProcess node = Nodes.quick(NodeProcess.in(directory)).start();
@@ -75,7 +74,6 @@ class ShareToolsTest {
                 new StringDeserializer())) {
             consumer.subscribe(List.of("jobs"));
             Awaitility.await()
-                    .atMost(LIMIT)
                     .pollInSameThread()
                     .until(() -> !consumer.poll(Duration.ofSeconds(1)).isEmpty());
             consumer.commitSync();

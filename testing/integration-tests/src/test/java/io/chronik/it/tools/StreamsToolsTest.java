@@ -2,6 +2,7 @@ package io.chronik.it.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -11,7 +12,6 @@ import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,10 +119,10 @@ class StreamsToolsTest {
         command.add("group");
         command.addAll(List.of(arguments));
         command.addAll(List.of("-b", node.bootstrap()));
-        return Command.run(Duration.ofMinutes(1), command).expectSuccess().out();
+        return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 
     private static ConditionFactory await(String what) {
-        return Awaitility.await(what).atMost(Duration.ofMinutes(3));
+        return Awaitility.await(what);
     }
 }

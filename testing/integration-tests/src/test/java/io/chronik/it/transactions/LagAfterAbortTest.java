@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 class LagAfterAbortTest {
     private static final TopicPartition SALES = new TopicPartition("sales", 0);
     private static final long HOUR_S = 3_600;
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path directory = TempDirs.create("chronik-it-lag");
     private final NodeProcess node = Nodes.quick(NodeProcess.in(directory));
@@ -64,14 +63,11 @@ class LagAfterAbortTest {
                     .all());
             assertLag(admin, "its record is deleted", 0);
 
-            Awaitility.await("a trend")
-                    .atMost(TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> {
-                        begin(producer, HOUR_S);
-                        producer.abortTransaction();
-                        return details(admin).trend() != null;
-                    });
+            Awaitility.await("a trend").pollInterval(Duration.ofSeconds(1)).until(() -> {
+                begin(producer, HOUR_S);
+                producer.abortTransaction();
+                return details(admin).trend() != null;
+            });
             assertThat(details(admin).trend()).isEqualTo(Trend.steady);
         }
     }
@@ -84,7 +80,7 @@ class LagAfterAbortTest {
 
     private void assertLag(Admin admin, String when, long seconds) {
         long most = seconds == 0 ? 0 : seconds + HOUR_S / 2;
-        Awaitility.await(when).atMost(TIMEOUT).untilAsserted(() -> {
+        Awaitility.await(when).untilAsserted(() -> {
             GroupDetails group = details(admin);
             assertThat(group.totalLag()).isPositive();
             assertThat(group.lagSeconds()).isBetween(seconds, most);

@@ -1,8 +1,8 @@
 package io.chronik.it.cluster.network;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Prerequisites;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 /// error. This works for a single direction and needs no packet filter. The partition ends when the sender resolves
 /// the address again.
 public final class NetnsNetwork implements ClusterNetwork {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String NOBODY = "02:00:00:00:00:01";
 
     /// The number of the clients' address, in the place of a node's id.
@@ -81,7 +80,8 @@ public final class NetnsNetwork implements ClusterNetwork {
     private void awaitReachable(int node) {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (true) {
-            Command.Result up = Command.run(LIMIT, List.of("ip", "-n", namespace(node), "-br", "link", "show", "eth0"));
+            Command.Result up =
+                    Command.run(Deadline.get(), List.of("ip", "-n", namespace(node), "-br", "link", "show", "eth0"));
             if (up.out().contains("LOWER_UP")) {
                 return;
             }
@@ -151,7 +151,7 @@ public final class NetnsNetwork implements ClusterNetwork {
     private static Command.Result run(String... arguments) {
         List<String> command = new ArrayList<>(List.of("ip"));
         command.addAll(List.of(arguments));
-        return Command.run(LIMIT, command);
+        return Command.run(Deadline.get(), command);
     }
 
     /// The nodes must have ended.

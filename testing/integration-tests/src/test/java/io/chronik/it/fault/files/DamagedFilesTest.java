@@ -51,8 +51,6 @@ class DamagedFilesTest {
                 .set("offsets.topic.num.partitions", "1")
                 .set("transaction.state.log.num.partitions", "1")
                 .set("log.retention.check.interval.ms", "1000")
-                .set("chronik.sql.nice", "0")
-                .set("chronik.search.nice", "0")
                 .set(
                         "chronik.storage.url",
                         node.directory().resolveSibling("store").toUri().toString());

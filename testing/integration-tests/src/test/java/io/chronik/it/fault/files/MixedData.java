@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -11,7 +12,6 @@ import io.chronik.it.node.Program;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,8 +31,6 @@ final class MixedData {
     private static final int BATCHES = 3;
     private static final String PADDING = "x".repeat(2_500);
     private static final String GROUP = "readers";
-    /// A query starts two JVMs, while each node starts two more for its copies and its index.
-    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
 
     private final ClusterProcess cluster;
     private final Path clientConfig;
@@ -107,7 +105,7 @@ final class MixedData {
             keysByTopic.forEach((topic, keys) -> {
                 List<String> read = new ArrayList<>();
                 assertTimeoutPreemptively(
-                        ClusterProcess.SOON,
+                        Deadline.get(),
                         () -> Clients.readAll(consumer, topic, record -> {
                             assertThat(record.value()).isEqualTo(valueOf(record.key()));
                             if (!record.key().startsWith("overwritten")) read.add(record.key());
@@ -128,10 +126,8 @@ final class MixedData {
         String sql = "SELECT 'n=' || count(*) || ';' FROM \"" + queried
                 + "\" WHERE CAST(_value AS VARCHAR) LIKE 'word %" + PADDING + "'";
         ClusterProcess.await("SQL")
-                .atMost(QUERY_TIMEOUT)
                 .untilAsserted(() -> assertThat(query(node, "sql", sql)).contains("n=" + count + ";"));
         ClusterProcess.await("search")
-                .atMost(QUERY_TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(query(node, "search", queried, "word", "--limit", "10000", "-o", "json"))
                                 .contains(keysByTopic.getOrDefault(queried, List.of())));
@@ -141,7 +137,7 @@ final class MixedData {
     private String query(int node, String... arguments) {
         List<String> command = Stream.concat(Stream.of(Program.launcher().toString()), addressed(node, arguments))
                 .toList();
-        return Command.run(QUERY_TIMEOUT, command).expectSuccess().out();
+        return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 
     private Stream<String> addressed(int node, String... arguments) {
