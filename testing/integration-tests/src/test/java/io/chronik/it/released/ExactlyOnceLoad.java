@@ -27,7 +27,6 @@ final class ExactlyOnceLoad implements AutoCloseable {
     static final String COPIER = "shop-copier";
 
     private static final long PAUSE_NS = 10_000_000;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Node cluster;
     private final AtomicInteger acknowledged = new AtomicInteger();
@@ -94,7 +93,7 @@ final class ExactlyOnceLoad implements AutoCloseable {
     }
 
     private void awaitCopied(int count) {
-        Awaitility.await("copied records").atMost(LIMIT).until(() -> copied.get() >= count || !failures.isEmpty());
+        Awaitility.await("copied records").until(() -> copied.get() >= count || !failures.isEmpty());
         if (!failures.isEmpty()) throw new AssertionError("a client has failed", failures.peek());
     }
 
@@ -106,7 +105,6 @@ final class ExactlyOnceLoad implements AutoCloseable {
         List<Integer> all = IntStream.range(0, acknowledged.get()).boxed().toList();
         for (String topic : List.of(INPUT, OUTPUT)) {
             Awaitility.await("the last markers")
-                    .atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(committed(topic)).as(topic).isEqualTo(all));
         }
         return all.size() + " records acknowledged and copied exactly once, in " + transactions

@@ -1,138 +1,102 @@
 package io.chronik.it.released;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.chronik.it.node.Clients;
+import io.chronik.it.node.Cli;
+import io.chronik.it.node.LocalNodes;
 import io.chronik.it.node.NodeProcess;
-import io.chronik.it.node.Pages;
-import io.chronik.it.node.TempDirs;
+import io.chronik.net.TestPorts;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.time.Duration;
-import java.util.HexFormat;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The stored state of a release's features is still readable: schemas, a queue, the trash, tiers, a backup, Parquet
-/// copies and a search index. `released/RELEASE/features.tar.zst` has a killed node's directory and its object store,
-/// and `features.json` what clients read from them at the time.
-@Tag("node")
+/// copies, a search index and Iceberg tables. `released/RELEASE/features.tar.zst` has a killed node's directory and its
+/// object store, and `features.json` what clients read from them at the time.
+@Tag("essential")
 class ReleasedFeaturesTest {
-    private static final JsonMapper JSON = new JsonMapper();
-    private static final Pattern QUEUE_COUNT = Pattern.compile("(?m)^(?:WAITING|DELAYED) +(\\d+)");
-
-    private final Path directory = TempDirs.create("chronik-it-released-features");
-    private final String store = "file://" + directory.resolve("store");
-
-    /// Nothing may expire, however old the sample is.
-    private final NodeProcess node = NodeProcess.in(directory)
-            .set("chronik.storage.url", store)
-            .set("chronik.backup.enable", "true")
-            .set("log.retention.ms", "-1")
-            .set("chronik.trash.retention.ms", "3000000000000")
-            .set("offsets.retention.minutes", "50000000")
-            .set("chronik.sql.nice", "0")
-            .set("chronik.search.nice", "0");
+    private static final String NEWEST = "e0a2483/features";
 
     static Stream<String> samples() throws IOException {
         return Samples.endingWith("features.json").stream().map(name -> name.replace(".json", ""));
     }
 
-    @AfterEach
-    void stop() {
-        node.close();
-        TempDirs.delete(directory);
+    /// Nothing may expire, however old the sample is.
+    private static Map<String, String> settings(Path directory) {
+        return Map.of(
+                "chronik.storage.url", store(directory),
+                "chronik.backup.enable", "true",
+                "log.retention.ms", "-1",
+                "chronik.trash.retention.ms", "3000000000000",
+                "offsets.retention.minutes", "50000000",
+                "chronik.sql.nice", "0",
+                "chronik.search.nice", "0");
+    }
+
+    private static String store(Path directory) {
+        return "file://" + directory.resolve("store");
+    }
+
+    static Stream<String> earlierSamples() throws IOException {
+        return samples().filter(sample -> !sample.equals(NEWEST));
+    }
+
+    @Test
+    void theDirectoryOfAKilledNodeOpensWithAllFeatures() throws Exception {
+        assertOpens(NEWEST);
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierSamples")
+    @Tag("slow")
+    void thatOfAnEarlierReleaseOpensToo(String sample) throws Exception {
+        assertOpens(sample);
+    }
+
+    private static void assertOpens(String sample) throws Exception {
+        try (FixedPlaces places = new FixedPlaces()) {
+            // Given
+            Path directory = places.emptyDirectory();
+            Samples.unpack(sample, directory);
+            String http = "127.0.0.1:" + TestPorts.reserve();
+            try (TestCluster cluster = TestCluster.unstarted(
+                    directory, 1, "log.dirs=" + directory.resolve("d"), "chronik.http.listener=" + http)) {
+                settings(directory).forEach((name, value) -> cluster.set(name + "=" + value));
+
+                // When
+                FeatureContents contents = new FeatureContents(new LocalNodes(cluster.start()), http);
+
+                // Then
+                contents.assertEqualTo(sample);
+                Cli.run(contents.node(), "topic", "restore", "gone").expectSuccess();
+                assertThat(contents.values("gone")).isEqualTo("in the trash\n");
+            }
+        }
     }
 
     @ParameterizedTest
     @MethodSource("samples")
-    void theDirectoryOfAKilledNodeOpensWithAllFeatures(String sample) throws Exception {
-        // Given
-        Samples.unpack(sample, directory);
-        Files.move(directory.resolve("d"), node.dataDir());
-
-        // When
-        node.start();
-
-        // Then
-        assertContents(sample);
-        chronik("topic", "restore", "gone");
-        assertThat(values("gone")).isEqualTo("in the trash\n");
-    }
-
-    @ParameterizedTest
-    @MethodSource("samples")
+    @Tag("node")
     void itsBackupIsRestoredOntoAnEmptyDisk(String sample) throws Exception {
-        // Given
-        Samples.unpack(sample, directory);
+        try (FixedPlaces places = new FixedPlaces()) {
+            // Given
+            Path directory = places.emptyDirectory();
+            Samples.unpack(sample, directory);
+            try (NodeProcess node = NodeProcess.in(directory)) {
+                settings(directory).forEach(node::set);
 
-        // When
-        node.arguments("--restore", store).start();
+                // When
+                node.arguments("--restore", store(directory)).start();
 
-        // Then
-        assertContents(sample);
-    }
-
-    private void assertContents(String sample) throws Exception {
-        JsonNode expected = JSON.readTree(Files.readString(Samples.DIRECTORY.resolve(sample + ".json")));
-        ObjectNode seen = JSON.createObjectNode();
-        ObjectNode schemas = seen.putObject("schemas");
-        for (JsonNode subject : get("/subjects")) {
-            JsonNode first = get("/subjects/" + subject.asText() + "/versions/1");
-            schemas.putArray(subject.asText()).add(first.path("id")).add(first.path("schema"));
+                // Then
+                new FeatureContents(node, node.httpAddress()).assertEqualTo(sample);
+            }
         }
-        byte[] tiered = values("cold").getBytes(UTF_8);
-        seen.put(
-                "cold",
-                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(tiered)));
-        seen.put("sql", chronik("sql", "-o", "csv", "SELECT text, sum(n) AS n FROM notes GROUP BY 1 ORDER BY 1"));
-        seen.put("dead", values("dlq.jobs"));
-        // An index may be rebuilt.
-        seen.set(
-                "hits",
-                Awaitility.await("the search hits")
-                        .atMost(Duration.ofMinutes(1))
-                        .ignoreExceptions()
-                        .until(
-                                () -> get("/notes/_search?q=whale").at("/hits/total/value"),
-                                expected.path("hits")::equals));
-        ArrayNode queue = seen.putArray("queue");
-        QUEUE_COUNT
-                .matcher(chronik("group", "describe", "workers"))
-                .results()
-                .forEach(count -> queue.add(count.group(1)));
-
-        assertThat((Object) seen).isEqualTo(expected);
-        assertThat(chronik("consume", "jobs", "--share", "-g", "workers", "-e", "-o", "text"))
-                .isEqualTo("waiting 1\nwaiting 2\n");
-    }
-
-    private String values(String topic) {
-        StringBuilder lines = new StringBuilder();
-        try (var consumer = Clients.consumer(node, "fetch.max.wait.ms", 10)) {
-            Clients.readAll(
-                    consumer, topic, record -> lines.append(record.value()).append('\n'));
-        }
-        return lines.toString();
-    }
-
-    private JsonNode get(String path) throws IOException {
-        return JSON.readTree(Pages.get(node.httpAddress(), path).body());
-    }
-
-    private String chronik(String... arguments) {
-        return ReleasedDataTest.chronik(node, arguments).expectSuccess().out();
     }
 }

@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.chronik.cli.Chronik;
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Program;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -245,19 +244,9 @@ public final class RollingUpgradeCommand {
         if (Files.exists(admin) && !arguments.contains("--directory")) {
             command.addAll(List.of("--command-config", admin.toString()));
         }
-        if (build.equals(newBuild)) return inThisProcess(command.toArray(String[]::new));
+        if (build.equals(newBuild)) return Cli.run(command.toArray(String[]::new));
         command.addFirst(build.toString());
-        return Command.run(Duration.ofMinutes(2), command);
-    }
-
-    private static Command.Result inThisProcess(String[] arguments) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Chronik.commandLine(arguments)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments);
-        return new Command.Result(exitCode, out.toString(), err.toString());
+        return Command.run(Deadline.get(), command);
     }
 
     private void report(String step) {

@@ -1,18 +1,26 @@
 package io.chronik.it.released;
 
 import com.github.luben.zstd.ZstdInputStream;
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The files that releases have written, in a directory for each release.
 final class Samples {
     static final Path DIRECTORY = Path.of("src/test/resources/released");
+
+    /// Nothing may expire, however old a sample is. ACLs can only be listed with an authorizer.
+    static final Map<String, String> SETTINGS = Map.of(
+            "log.retention.ms", "-1",
+            "offsets.retention.minutes", "2147483647",
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:ANONYMOUS");
 
     private Samples() {}
 
@@ -36,7 +44,7 @@ final class Samples {
         try (InputStream in = decompress(sample + ".tar.zst")) {
             Files.copy(in, tar);
         }
-        Command.run(Duration.ofMinutes(1), List.of("tar", "-xf", tar.toString(), "-C", target.toString()))
+        Command.run(Deadline.get(), List.of("tar", "-xf", tar.toString(), "-C", target.toString()))
                 .expectSuccess();
     }
 }

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.chronik.cli.Chronik;
 import io.chronik.it.node.Clients;
-import io.chronik.it.node.NodeProcess;
-import io.chronik.it.node.Nodes;
+import io.chronik.it.node.LocalNodes;
+import io.chronik.it.node.Node;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.TempDirs;
+import io.chronik.net.TestPorts;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -41,20 +43,24 @@ import picocli.CommandLine.Model.CommandSpec;
 /// Everything that a release offered still exists. `released/RELEASE/surface.txt` lists its commands, options,
 /// metrics, HTTP routes, JSON fields, topic settings and the methods of `chronik-junit`, one per line. The routes use
 /// a topic `t` and a group `g`. `openapi.json.zst` has its whole HTTP API.
-@Tag("node")
+@Tag("essential")
 class SurfaceTest {
     private static final String TOPIC = "t";
     private static final String GROUP = "g";
 
     private static final Path DIRECTORY = TempDirs.create("chronik-it-surface");
+    private static final String HTTP = "127.0.0.1:" + TestPorts.reserve();
 
-    /// Not the shared one: lists are compared by their first entry.
-    private static final NodeProcess NODE = Nodes.quick(NodeProcess.in(DIRECTORY));
+    /// Not a shared one: lists are compared by their first entry.
+    private static final TestCluster CLUSTER = TestCluster.unstarted(
+            DIRECTORY, 1, "chronik.http.listener=" + HTTP, "chronik.sql.nice=0", "group.initial.rebalance.delay.ms=0");
+
+    private static final Node NODE = new LocalNodes(CLUSTER);
 
     /// Some metrics and fields exist only once there is a record, and a group that has had a member.
     @BeforeAll
     static void startAndUseANode() {
-        NODE.set("chronik.sql.nice", "0").start();
+        CLUSTER.start();
         try (var producer = Clients.producer(NODE);
                 var consumer = Clients.consumer(NODE, "group.id", GROUP)) {
             Clients.get(producer.send(new ProducerRecord<>(TOPIC, 0, null, "value")));
@@ -66,7 +72,7 @@ class SurfaceTest {
 
     @AfterAll
     static void stop() {
-        NODE.close();
+        CLUSTER.close();
         TempDirs.delete(DIRECTORY);
     }
 
@@ -132,7 +138,6 @@ class SurfaceTest {
         assertThat(offered("route"))
                 .isNotEmpty()
                 .allSatisfy(route -> Awaitility.await(route)
-                        .atMost(Duration.ofMinutes(1))
                         .pollDelay(Duration.ZERO)
                         .ignoreException(UncheckedIOException.class)
                         .until(() -> page(route).statusCode(), status -> status == 200));
@@ -147,7 +152,6 @@ class SurfaceTest {
         assertThat(fields).hasSizeGreaterThan(100);
         Set<String> routes = fields.stream().map(line -> words(line).getFirst()).collect(Collectors.toSet());
         Awaitility.await("all fields")
-                .atMost(Duration.ofMinutes(1))
                 .ignoreException(UncheckedIOException.class)
                 .untilAsserted(() ->
                         assertThat(routes.stream().flatMap(SurfaceTest::fields)).containsAll(fields));
@@ -225,6 +229,6 @@ class SurfaceTest {
     }
 
     private static HttpResponse<String> page(String route) {
-        return Pages.get(NODE.httpAddress(), route);
+        return Pages.get(HTTP, route);
     }
 }
