@@ -32,6 +32,9 @@ public final class LogCompaction {
     /// The log has been compacted below this offset.
     private long cleanEndOffset;
 
+    /// No tombstone below [#cleanEndOffset] expires earlier. If that is wrong, it stays for one more compaction.
+    private long earliestHorizonMs = Long.MIN_VALUE;
+
     LogCompaction(SegmentedLog log, long cleanEndOffset) {
         this.log = log;
         this.cleanEndOffset = cleanEndOffset;
@@ -62,7 +65,7 @@ public final class LogCompaction {
         if (due.isEmpty()) return Optional.empty();
         int maxKeys = log.context.services().options().compactionKeys();
         running = new SegmentCompaction(
-                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys);
+                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys, earliestHorizonMs);
         return Optional.of(running);
     }
 
@@ -100,9 +103,12 @@ public final class LogCompaction {
         boolean isIntact = !log.isBroken() && !log.view().damaged();
         long savedBytes = 0;
         try {
-            if (swap.isPresent() && isIntact && log.segments.beginWith(finished.sources()))
+            if (swap.isPresent() && isIntact && log.segments.beginWith(finished.sources())) {
                 savedBytes = replace(finished.sources(), swap.get());
-            else discardLater(finished);
+                earliestHorizonMs = finished.earliestHorizonMs();
+            } else {
+                discardLater(finished);
+            }
         } catch (IOException e) {
             throw log.broken("compaction of " + log.id(), e);
         }

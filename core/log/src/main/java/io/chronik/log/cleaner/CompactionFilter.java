@@ -14,7 +14,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// Decides which records of a batch survive compaction.
 ///
 /// - The newest record of each key is kept, unless its transaction was aborted.
-/// - A tombstone is kept until its delete horizon, which is set the first time it is compacted (KIP-534).
+/// - A tombstone is kept until its delete horizon, which is set the first time it is compacted (KIP-534). It goes
+///   only if its key is mapped, and so together with all older values, which a repair may have brought back.
 /// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone.
 /// - The last batch of each producer and of each segment keeps its header even without records, so that sequence
 ///   numbers and offsets continue from it.
@@ -27,6 +28,7 @@ final class CompactionFilter {
     private final long deleteRetentionMs;
     private final TransactionSweep transactions;
     private long segmentLastOffset = -1;
+    private long earliestHorizonMs = Long.MAX_VALUE;
 
     CompactionFilter(
             KeyOffsets newest,
@@ -62,7 +64,15 @@ final class CompactionFilter {
         Kept kept = kept(batch, count);
         if (kept.records.isEmpty()) return withoutRecords(batch);
         boolean setsHorizon = kept.tombstones && !BatchHeader.hasDeleteHorizon(batch, 0);
-        return kept.records.cardinality() == count && !setsHorizon ? batch : rewritten(batch, kept, setsHorizon);
+        ByteBuffer left =
+                kept.records.cardinality() == count && !setsHorizon ? batch : rewritten(batch, kept, setsHorizon);
+        if (kept.tombstones) earliestHorizonMs = Math.min(earliestHorizonMs, BatchHeader.baseTimestamp(left, 0));
+        return left;
+    }
+
+    /// Of the tombstones that were kept.
+    long earliestHorizonMs() {
+        return earliestHorizonMs;
     }
 
     private ByteBuffer rewritten(ByteBuffer batch, Kept kept, boolean setsHorizon) throws IOException {
@@ -75,15 +85,15 @@ final class CompactionFilter {
 
     private ByteBuffer marker(ByteBuffer batch) throws IOException {
         if (!transactions.endsNothing(batch)) return batch;
-        if (BatchHeader.hasDeleteHorizon(batch, 0)) return isOver(batch) ? withoutRecords(batch) : batch;
+        if (BatchHeader.hasDeleteHorizon(batch, 0)) return hasExpired(batch) ? withoutRecords(batch) : batch;
         BitSet all = new BitSet();
         all.set(0, BatchHeader.recordCount(batch, 0));
         return rewritten(batch, new Kept(all, false, BatchHeader.maxTimestamp(batch, 0)), true);
     }
 
-    /// Whether the delete horizon of `batch` has passed.
-    private boolean isOver(ByteBuffer batch) {
-        return nowMs >= BatchHeader.baseTimestamp(batch, 0);
+    /// Whether `batch` has a delete horizon that has passed.
+    boolean hasExpired(ByteBuffer batch) {
+        return BatchHeader.hasDeleteHorizon(batch, 0) && nowMs >= BatchHeader.baseTimestamp(batch, 0);
     }
 
     private ByteBuffer withoutRecords(ByteBuffer batch) {
@@ -109,8 +119,10 @@ final class CompactionFilter {
 
     private boolean stays(RecordCursor record, ByteBuffer batch) {
         if (!record.hasKey()) return false;
-        if (newest.newest() > BatchHeader.baseOffset(batch, 0) + record.offsetDelta()) return false;
-        return record.hasValue() || !BatchHeader.hasDeleteHorizon(batch, 0) || !isOver(batch);
+        long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
+        long newestOffset = newest.newest();
+        if (newestOffset > offset) return false;
+        return record.hasValue() || newestOffset < offset || !hasExpired(batch);
     }
 
     private boolean staysEmpty(ByteBuffer batch) {

@@ -34,8 +34,8 @@ final class KeyOffsets {
         return offsets;
     }
 
-    int count() {
-        return count;
+    boolean isAtMostHalfFull() {
+        return count <= limit / 2;
     }
 
     /// Whether `keys` more keys fit within the limit.
@@ -43,7 +43,7 @@ final class KeyOffsets {
         return count + (long) keys <= limit;
     }
 
-    /// Feeds the next key, piece by piece, for the following call of [#put] or [#newest].
+    /// Feeds the next key, piece by piece, for the following call of [#put], [#skip] or [#newest].
     void add(ByteBuffer pieceOfKey) {
         digest.update(pieceOfKey);
     }
@@ -56,6 +56,10 @@ final class KeyOffsets {
         high[slot] = hash.getLong(0);
         low[slot] = hash.getLong(Long.BYTES);
         offsets[slot] = offset;
+    }
+
+    void skip() {
+        digest.reset();
     }
 
     /// The newest offset of the key that was just fed, or -1 if it is unknown.

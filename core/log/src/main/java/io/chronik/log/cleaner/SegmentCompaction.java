@@ -16,11 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
-/// each key. The second pass copies all source segments, without superseded records, into fewer and smaller files
+/// each key, and also the keys of expired tombstones before them. The second pass copies all source segments, without superseded records, into fewer and smaller files
 /// (`<base>.log.cleaned`) and fsyncs them.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
@@ -35,29 +36,33 @@ public final class SegmentCompaction implements Compaction {
     private final List<Segment> sources;
     private final LogSettings settings;
     private final long firstDirtyOffset;
+    private final boolean mayHaveExpiredTombstones;
     private final KeyOffsets newest;
     private final TransactionSweep transactions;
     private final CompactionFilter filter;
     private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
+    private boolean hasMappedDirty;
 
     /// Publishes the results from the background thread to the log's lane.
     private volatile boolean finished;
 
     /// `sources` are the first segments of `log`. The batches that end at the offsets in `lastOffsetOfProducer` are
-    /// kept even if they become empty.
+    /// kept even if they become empty. `earliestHorizonMs` comes from the previous compaction.
     public SegmentCompaction(
             LogFiles files,
             LogView log,
             List<Segment> sources,
             CompactionPolicy policy,
             Map<Long, Long> lastOffsetOfProducer,
-            int maxKeys) {
+            int maxKeys,
+            long earliestHorizonMs) {
         this.files = files;
         this.log = log;
         this.sources = List.copyOf(sources);
         this.settings = policy.settings();
         this.firstDirtyOffset = policy.firstDirtyOffset();
+        this.mayHaveExpiredTombstones = policy.nowMs() >= earliestHorizonMs;
         this.newest = new KeyOffsets(maxKeys);
         this.transactions = new TransactionSweep(log);
         this.filter = new CompactionFilter(
@@ -78,6 +83,11 @@ public final class SegmentCompaction implements Compaction {
         if (!finished) return Optional.empty();
         List<Long> bases = sources.stream().map(Segment::baseOffset).toList();
         return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), cleanEndOffset));
+    }
+
+    /// When the first tombstone in the compacted part expires. Until then, no compaction needs to look for them there.
+    public long earliestHorizonMs() {
+        return filter.earliestHorizonMs();
     }
 
     @Override
@@ -114,7 +124,7 @@ public final class SegmentCompaction implements Compaction {
 
     private void collectKeys() throws IOException {
         for (Segment source : sources) {
-            if (source.nextOffset() <= firstDirtyOffset) continue;
+            if (source.nextOffset() <= firstDirtyOffset && !mayHaveExpiredTombstones) continue;
             transactions.enter(source);
             if (!walk(source, this::collect)) return;
         }
@@ -125,19 +135,31 @@ public final class SegmentCompaction implements Compaction {
             transactions.endsNothing(batch);
             return true;
         }
-        if (transactions.isAborted(batch) || BatchHeader.lastOffset(batch, 0) < firstDirtyOffset) return true;
+        if (transactions.isAborted(batch)) return true;
         int count = BatchHeader.recordCount(batch, 0);
-        if (newest.count() > 0 && !newest.hasRoomFor(count)) {
+        if (BatchHeader.lastOffset(batch, 0) < firstDirtyOffset) {
+            // They may take half of the map, so that the dirty part advances too.
+            if (filter.hasExpired(batch) && newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
+            return true;
+        }
+        if (hasMappedDirty && !newest.hasRoomFor(count)) {
             cleanEndOffset = BatchHeader.baseOffset(batch, 0);
             return false;
         }
+        hasMappedDirty = true;
+        map(batch, _ -> true);
+        return true;
+    }
+
+    private void map(ByteBuffer batch, Predicate<RecordCursor> isWanted) {
         try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
-            for (int i = 0; i < count; i++) {
+            for (int i = BatchHeader.recordCount(batch, 0); i > 0; i--) {
                 cursor.next(newest::add);
-                if (cursor.hasKey()) newest.put(BatchHeader.baseOffset(batch, 0) + cursor.offsetDelta());
+                if (!cursor.hasKey()) continue;
+                if (isWanted.test(cursor)) newest.put(BatchHeader.baseOffset(batch, 0) + cursor.offsetDelta());
+                else newest.skip();
             }
         }
-        return true;
     }
 
     private boolean walk(Segment source, BatchVisitor visitor) throws IOException {

@@ -240,7 +240,6 @@ class CompactionTest {
         assertThat(table(log.view())).isEqualTo(before);
     }
 
-    /// The timestamp of the newest record of each key.
     @Test
     void aTombstoneBeyondTheMappedKeysOutlivesTheOldValueOfItsKey() throws IOException {
         // Given: a compaction maps a tenth of the keys between a value and its tombstone.
@@ -256,6 +255,27 @@ class CompactionTest {
         assertThat(log.view().cleanEndOffset()).isGreaterThan(201);
     }
 
+    @Test
+    void moreExpiredTombstonesThanTheMapHoldsGoInSeveralCompactions() throws IOException {
+        // Given
+        log = logs.with(TestLogs.compacting(40)).open(SETTINGS);
+        for (int i = 0; i < 100; i++) delete("deleted" + i);
+        putMany(600);
+        for (int i = 0; i < 3; i++) compact(2000);
+        assertThat(tombstones()).isEqualTo(100);
+
+        // When
+        for (int i = 0; i < 6; i++) {
+            putMany(300);
+            assertThat(compact(2000 + 2 * DAY_MS)).isPositive();
+        }
+
+        // Then
+        assertThat(tombstones()).isZero();
+        assertThat(table(log.view())).isEqualTo(expected);
+    }
+
+    /// The timestamp of the newest record of each key.
     private Map<String, Long> times() throws IOException {
         Map<String, Long> times = new TreeMap<>();
         for (Record record : records(log.view())) {
