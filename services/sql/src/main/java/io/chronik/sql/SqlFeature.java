@@ -7,7 +7,6 @@ import io.chronik.api.ServingNode;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
-import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.sql.copies.node.ParquetCopies;
@@ -23,12 +22,17 @@ import io.chronik.sql.protocol.SqlQueries;
 import io.chronik.sql.time.TimeLimitService;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds SQL to a node. Everything else is loaded by the first query.
 public final class SqlFeature implements Service {
+    private static final String NO_POSTGRES = "The PostgreSQL port of " + QueryPort.LISTENER
+            + " is closed, because the jar chronik-postgres is missing or corrupt. Reinstall Chronik.";
+
     private final Lazy<EngineProcesses> processes = new Lazy<>(() ->
             guard().build(() -> new EngineProcesses(name(), cluster().node().config(), guard())));
     private final Lazy<NodeQueries> queries =
@@ -50,7 +54,7 @@ public final class SqlFeature implements Service {
     @Override
     public void configure(ServiceNode node) {
         if (!node.config().settings().text(QueryPort.LISTENER).orElse("off").equals("off"))
-            postgres = postgresPort().configure(node.config());
+            configurePostgres(node);
         node.router()
                 .addLazily(
                         List.of("/v1/sql", "/_sql"),
@@ -87,13 +91,16 @@ public final class SqlFeature implements Service {
         copies.start(serving);
     }
 
-    private static QueryPort postgresPort() {
-        return ServiceLoader.load(QueryPort.class, QueryPort.class.getClassLoader())
-                .findFirst()
-                .orElseThrow(
-                        () -> new ConfigProblem(
-                                QueryPort.LISTENER
-                                        + " is set, but this installation has no chronik-postgres jar; reinstall Chronik, or set it to off"));
+    private void configurePostgres(ServiceNode node) {
+        Optional<QueryPort> port;
+        try {
+            port = ServiceLoader.load(QueryPort.class, QueryPort.class.getClassLoader())
+                    .findFirst();
+        } catch (ServiceConfigurationError | LinkageError _) {
+            port = Optional.empty();
+        }
+        if (port.isPresent()) postgres = port.get().configure(node.config());
+        else node.health().add(() -> List.of(NO_POSTGRES));
     }
 
     private SqlQueries guardedQueries() {

@@ -65,6 +65,18 @@ class FeatureFaultsTest {
     }
 
     @Test
+    void aNodeWithoutTheJarOfItsPostgresPortServesRecordsAndSaysSo() throws Exception {
+        try (NodeProcess node = without("chronik-postgres|/postgres/target/")) {
+            node.set("chronik.sql.postgres.listener", "127.0.0.1:" + Ports.free(1))
+                    .start();
+            createTopic(node);
+
+            assertThat(produce(node)).isZero();
+            assertThat(chronik(node, "health")).contains("chronik-postgres is missing");
+        }
+    }
+
+    @Test
     void anErrorDuringTheStartEndsTheProcessWithAMessage() throws IOException {
         try (NodeProcess node = without("kafka-raft")) {
             var _ = node.launch();
