@@ -50,10 +50,6 @@ soak() {
   testing/integration-tests/run.sh "--nightly=$scale" "$@"
 }
 
-one_test() {
-  "$@" && echo "1 passed, 0 failed"
-}
-
 semantic_search() {
   local home=${CHRONIK_CACHE:-$HOME/.cache/chronik}/semantic-search
   python3 -m venv "$home" && "$home/bin/pip" -q install huggingface_hub numpy onnxruntime 'tokenizers>=1' &&

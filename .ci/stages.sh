@@ -58,6 +58,11 @@ yielding() {
   "${@:2}"
 }
 
+# one_test COMMAND...: counts it as a test.
+one_test() {
+  "$@" && echo "1 passed, 0 failed"
+}
+
 # await NAME...: waits for these stages, and succeeds if all of them did.
 await() {
   local i result=0

@@ -17,7 +17,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
 source .ci/suites.sh
 module=testing/integration-tests
 safety='chaos | crash | safety'
-nightly=0 at_once=4 tags='' excluded=$nightly_tags classes=() options=()
+nightly=0 may_be_empty=false at_once=4 tags='' excluded=$nightly_tags classes=() options=()
 plan=$(tests_of $module)
 # The longest classes have an @Order, so that they start first.
 order=("-Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer\$OrderAnnotation")
@@ -28,7 +28,7 @@ for arg in "$@"; do
       nightly=${arg#--nightly} nightly=${nightly#=} nightly=${nightly:-1} excluded=ecosystem
       options+=(-Djunit.jupiter.execution.timeout.default=12h)
       ;;
-    --plan=*) plan=$(grep "^$module " "${arg#*=}") ;;
+    --plan=*) plan=$(grep "^$module " "${arg#*=}") may_be_empty=true ;;
     --in-order) order=() ;;
     # Their loads run for as long as they take, so more at once would cost CPU time.
     safety) at_once=2 tags+=" | $safety" ;;
@@ -72,4 +72,6 @@ options+=(
 export CHRONIK_TEST_LOGS=${CHRONIK_TEST_LOGS:-$PWD/$module/target/logs}
 echo "full output: ${CHRONIK_TEST_LOGS#"$PWD/"}/integration-tests.log"
 # shellcheck disable=SC2086 # several options in one variable
-.ci/test "$tags" -da -Xmx3g "-Dit.nightly=$nightly" "${options[@]}" ${order[@]+"${order[@]}"} ${IT_OPTS:-} <<<"$plan"
+.ci/test "$tags" -da -Xmx3g "-Dit.nightly=$nightly" "${options[@]}" ${order[@]+"${order[@]}"} ${IT_OPTS:-} <<<"$plan" || exit
+$may_be_empty || ! grep -aqx 'check> 0 passed, 0 failed, 0 skipped' "$CHRONIK_TEST_LOGS/integration-tests.log" ||
+  { echo "run.sh: no test was selected; some run only with --nightly" >&2 && exit 1; }

@@ -1,6 +1,7 @@
 package io.chronik.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
@@ -36,7 +37,7 @@ class LateLeadershipTest extends OneRegistry implements LeadershipListener {
     }
 
     @Test
-    void listenersHearOfALeaderWhoseLogWasNotReadyAtItsElection() throws IOException, InterruptedException {
+    void listenersHearOfALeaderWhoseLogWasNotReadyAtItsElection() throws IOException {
         // Given a log that must restart behind its copy, and cannot create its directory
         registry.addLeadershipListener(this);
         List<Integer> self = List.of(SELF);
@@ -51,12 +52,12 @@ class LateLeadershipTest extends OneRegistry implements LeadershipListener {
         publish(
                 new TierCommand.SetRemoteLog(ORDERS.topicId(), 0, copy),
                 new Command.AssignPartition(ORDERS.topicId(), 0, new PartitionImage(self, self, SELF, 1, 1)));
-        assertThat(List.of(events.take(), events.take())).containsExactly("does not lead in 0", "does not lead in 1");
+        await().untilAsserted(() -> assertThat(events).containsExactly("does not lead in 0", "does not lead in 1"));
 
         // When
         Files.delete(directory);
 
         // Then
-        assertThat(events.take()).isEqualTo("leads in 1");
+        await().untilAsserted(() -> assertThat(events).element(2).isEqualTo("leads in 1"));
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.cli.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.chronik.protocol.Failure;
 import java.io.BufferedReader;
@@ -63,14 +64,14 @@ class DevClusterTest {
         try (BufferedReader said = parent.inputReader()) {
             long pid = Long.parseLong(said.readLine());
             Path parentsName = Path.of("/proc", Long.toString(parent.pid()), "comm");
-            while (!Files.readString(parentsName).strip().equals("sleep")) Thread.onSpinWait();
+            await().until(() -> Files.readString(parentsName).strip().equals("sleep"));
             DevNode node = NODE.started(ProcessHandle.of(pid).orElseThrow());
 
             // When
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
 
             // Then
-            while (node.process().isPresent()) Thread.onSpinWait();
+            await().until(() -> node.process().isEmpty());
             assertThat(Path.of("/proc", Long.toString(pid))).exists();
         } finally {
             parent.destroyForcibly();

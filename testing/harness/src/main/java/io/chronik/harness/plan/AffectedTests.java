@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// |---|---|
 /// | A test or its helper | The tests that name it, directly or through other helpers |
 /// | Any other file of a module | The tests of that module and of its dependents |
-/// | A page, an example or a workflow | The tests that name it or one of its directories |
+/// | A page, an example or a workflow | The tests that name it or one of its directories, or read the whole checkout |
 /// | Anything else, such as the root pom or the harness | All tests |
 public final class AffectedTests {
     private static final Pattern TEXT = Pattern.compile("(docs|examples|\\.github)/.*|[^/]*\\.md");
@@ -57,6 +57,7 @@ public final class AffectedTests {
     }
 
     private static boolean namesDirectoryOf(TestSource source, String path) {
+        if (source.text().contains("(Path.of(\"../..\")")) return true;
         for (int end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) {
             String directory = path.substring(0, end);
             if (source.text().contains(directory + "\"") || source.text().contains(directory + "/\"")) return true;

@@ -23,7 +23,7 @@ class TestPlansTest {
                     "testing/harness", Set.of(),
                     "testing/it", Set.of("broker/queues", "libs/schemas")),
             List.of(
-                    source("libs/schemas", "AvroTest", "Disks Tail"),
+                    source("libs/schemas", "AvroTest", "Disks Tail walk(Path.of(\"../..\"))"),
                     source("testing/it", "ManualTest", "Pages"),
                     source("testing/it", "Pages", "Path.of(\"../../docs/\")"),
                     source("testing/it", "QueueChaosTest", "\"README.md\""),
@@ -68,9 +68,9 @@ class TestPlansTest {
 
     @Test
     void aPageAffectsTheTestsThatReadIt() {
-        assertThat(affectedBy("docs/design/log.md")).containsExactly("ManualTest");
-        assertThat(affectedBy("README.md")).containsExactly("QueueChaosTest");
-        assertThat(affectedBy("SECURITY.md")).isEmpty();
+        assertThat(affectedBy("docs/design/log.md")).containsExactly("AvroTest", "ManualTest");
+        assertThat(affectedBy("README.md")).containsExactly("AvroTest", "QueueChaosTest");
+        assertThat(affectedBy("SECURITY.md")).containsExactly("AvroTest");
     }
 
     @Test
