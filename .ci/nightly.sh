@@ -38,12 +38,12 @@ scaled() {
 
 # fuzz TIMES: reads a plan.
 fuzz() {
-  .ci/test "$unit_tags | simulation" -Dtest.scale="$(scaled "$1")" -XX:TieredStopAtLevel=4 -Djunit.jupiter.execution.timeout.mode=disabled
+  .ci/launch "$unit_tags | simulation" -Dtest.scale="$(scaled "$1")" -XX:TieredStopAtLevel=4 -Djunit.jupiter.execution.timeout.mode=disabled
 }
 
 # nightly_tests [JVM-OPTION...]: reads a plan.
 nightly_tests() {
-  with_tag nightly | .ci/test nightly -Djunit.jupiter.execution.timeout.default=12h "$@"
+  with_tag nightly | .ci/launch nightly -Djunit.jupiter.execution.timeout.default=12h "$@"
 }
 
 soak() {

@@ -5,7 +5,7 @@
 # `slow:` or `not reached:`, and `N passed, N failed[, N skipped]`, which the summary repeats and adds up.
 logs=$PWD/.cache/check
 stages=() stage_pids=() stage_results=() stage_starts=() stage_seconds=()
-stages_not_reached=() stop_at='' stop_seconds=''
+stages_not_reached=() stop_seconds=''
 
 begin_stages() {
   mkdir -p "$logs"
@@ -14,11 +14,14 @@ begin_stages() {
   trap 'exit 130' INT TERM HUP
 }
 
-# limit_minutes MINUTES: no stage starts later than that, and one that still runs at twice that time fails. Sets stop_at
-# to the limit as a second of the epoch.
+# limit_minutes MINUTES: no stage starts later than that, and one that still runs at twice that time fails.
 limit_minutes() {
   stop_seconds=$(($1 * 60))
-  stop_at=$(($(date +%s) - SECONDS + stop_seconds))
+}
+
+# Prints that limit as a second of the epoch.
+stop_time() {
+  echo $(($(date +%s) - SECONDS + stop_seconds))
 }
 
 stop_stages() {
@@ -52,10 +55,10 @@ start() {
   stages+=("$1") stage_pids+=($!) stage_results+=('') stage_starts+=("$SECONDS")
 }
 
-# yielding NICE COMMAND...: as the command of a stage, runs it at a lower CPU priority. 19 is the lowest.
-yielding() {
-  sh -c "renice -n $1 -p \$PPID" >/dev/null 2>&1
-  "${@:2}"
+# idle COMMAND...: as the command of a stage, runs it at the lowest CPU priority.
+idle() {
+  sh -c 'renice -n 19 -p $PPID' >/dev/null 2>&1
+  "$@"
 }
 
 # one_test COMMAND...: counts it as a test.

@@ -50,23 +50,23 @@ nearest_tests() {
 # These take a file with a plan, and JVM options.
 
 quick_tests() {
-  .ci/test "$quick_tags" "${@:2}" <"$1"
+  .ci/launch "$quick_tags" "${@:2}" <"$1"
 }
 
 unit_tests() {
-  .ci/test "$unit_tags" "${@:2}" <"$1"
+  .ci/launch "$unit_tags" "${@:2}" <"$1"
 }
 
 slow_tests_and_mutants() {
-  with_tag 'slow|mutants' <"$1" | .ci/test "(slow & $unit_tags) | mutants" "${@:2}"
+  with_tag 'slow|mutants' <"$1" | .ci/launch "(slow & $unit_tags) | mutants" "${@:2}"
 }
 
 # They run long enough for the optimizing JIT compiler. At a low priority, their length says nothing.
 simulations() {
-  with_tag simulation <"$1" | .ci/test simulation -XX:TieredStopAtLevel=4 -Djunit.jupiter.execution.timeout.mode=disabled "${@:2}"
+  with_tag simulation <"$1" | .ci/launch simulation -XX:TieredStopAtLevel=4 -Djunit.jupiter.execution.timeout.mode=disabled "${@:2}"
 }
 
 # Each mutant loads all classes again, which the optimizing compiler would compile in vain.
 mutants() {
-  with_tag mutants <"$1" | .ci/test mutants -Djunit.jupiter.execution.timeout.mode=disabled "${@:2}"
+  with_tag mutants <"$1" | .ci/launch mutants -Djunit.jupiter.execution.timeout.mode=disabled "${@:2}"
 }

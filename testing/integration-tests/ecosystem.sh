@@ -46,4 +46,4 @@ done
 # A program that can't be installed is an error, and so is a name without a test.
 export CI=true CHRONIK_TEST_LOGS=$PWD/target/logs
 # shellcheck disable=SC2086
-printf 'testing/integration-tests %s\n' "${tests[@]}" | ../../.ci/test 'any() | none()' -da -Xmx2g ${IT_OPTS:-}
+printf 'testing/integration-tests %s\n' "${tests[@]}" | ../../.ci/launch 'any() | none()' -da -Xmx2g ${IT_OPTS:-}

@@ -72,6 +72,6 @@ options+=(
 export CHRONIK_TEST_LOGS=${CHRONIK_TEST_LOGS:-$PWD/$module/target/logs}
 echo "full output: ${CHRONIK_TEST_LOGS#"$PWD/"}/integration-tests.log"
 # shellcheck disable=SC2086 # several options in one variable
-.ci/test "$tags" -da -Xmx3g "-Dit.nightly=$nightly" "${options[@]}" ${order[@]+"${order[@]}"} ${IT_OPTS:-} <<<"$plan" || exit
+.ci/launch "$tags" -da -Xmx3g "-Dit.nightly=$nightly" "${options[@]}" ${order[@]+"${order[@]}"} ${IT_OPTS:-} <<<"$plan" || exit
 $may_be_empty || ! grep -aqx 'check> 0 passed, 0 failed, 0 skipped' "$CHRONIK_TEST_LOGS/integration-tests.log" ||
   { echo "run.sh: no test was selected; some run only with --nightly" >&2 && exit 1; }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `.ci/test` on the nested classes, which no other run selects.
+/// Runs `.ci/launch` on the nested classes, which no other run selects.
 @Tag("slow")
-class TestScriptTest {
+class LaunchScriptTest {
     static class Passing {
         @Test
         void passes() {
@@ -65,7 +65,7 @@ class TestScriptTest {
     Path logs;
 
     private Command.Result run(List<String> options, Class<?>... classes) {
-        List<String> command = new ArrayList<>(List.of("../../.ci/test", "!slow"));
+        List<String> command = new ArrayList<>(List.of("../../.ci/launch", "!slow"));
         command.addAll(options);
         String plan = Stream.of(classes)
                 .map(type -> "testing/integration-tests " + type.getName() + "\n")
@@ -78,8 +78,8 @@ class TestScriptTest {
         Command.Result result = run(List.of("-Dcheck.slow.ms=0"), Passing.class).expectSuccess();
 
         assertThat(result.out())
-                .contains("skipped: TestScriptTest$Passing.isSkipped: needs a tape drive\n")
-                .contains("slow: TestScriptTest$Passing took ")
+                .contains("skipped: LaunchScriptTest$Passing.isSkipped: needs a tape drive\n")
+                .contains("slow: LaunchScriptTest$Passing took ")
                 .endsWith("1 passed, 0 failed, 1 skipped\n");
     }
 
@@ -89,8 +89,8 @@ class TestScriptTest {
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.out())
-                .contains("failed: TestScriptTest$Failing.fails\n[ERROR] java.lang.AssertionError: a record is lost")
-                .contains("failed: TestScriptTest$FailingSetUp\n[ERROR] java.lang.IllegalStateException: no node")
+                .contains("failed: LaunchScriptTest$Failing.fails\n[ERROR] java.lang.AssertionError: a record is lost")
+                .contains("failed: LaunchScriptTest$FailingSetUp\n[ERROR] java.lang.IllegalStateException: no node")
                 .doesNotContain("slow: ")
                 .endsWith("1 passed, 2 failed, 1 skipped\n");
     }
@@ -109,7 +109,7 @@ class TestScriptTest {
                 run(List.of("-Dcheck.stop.at=1"), Failing.class, Passing.class).expectSuccess();
 
         assertThat(result.out())
-                .isEqualTo("not reached: TestScriptTest$Failing\nnot reached: TestScriptTest$Passing\n"
+                .isEqualTo("not reached: LaunchScriptTest$Failing\nnot reached: LaunchScriptTest$Passing\n"
                         + "0 passed, 0 failed, 0 skipped\n");
     }
 }
