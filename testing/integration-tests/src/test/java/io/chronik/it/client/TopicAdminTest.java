@@ -3,6 +3,7 @@ package io.chronik.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
@@ -43,7 +44,7 @@ class TopicAdminTest {
         try (NodeProcess node = Nodes.quick(NodeProcess.in(directory)).start()) {
             List<String> names =
                     IntStream.range(0, 1_000).mapToObj(i -> "thousand-" + i).toList();
-            try (Admin admin = Clients.admin(node);
+            try (Admin admin = patientAdmin(node);
                     var producer = Clients.producer(node)) {
                 // When
                 Clients.get(admin.createTopics(names.stream()
@@ -58,7 +59,7 @@ class TopicAdminTest {
             node.terminate();
             node.start();
             // Then
-            try (Admin admin = Clients.admin(node);
+            try (Admin admin = patientAdmin(node);
                     var consumer = Clients.consumer(node)) {
                 assertThat(Clients.get(admin.listTopics().names())).containsAll(names);
                 consumer.assign(
@@ -69,6 +70,12 @@ class TopicAdminTest {
                 assertThat(Clients.get(admin.listTopics().names())).doesNotContainAnyElementsOf(names);
             }
         }
+    }
+
+    /// After a timeout it would send its request again, and find that the topics exist.
+    private static Admin patientAdmin(NodeProcess node) {
+        int timeoutMs = (int) Deadline.ms();
+        return Clients.admin(node, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs);
     }
 
     @Test
