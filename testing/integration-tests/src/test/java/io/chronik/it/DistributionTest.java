@@ -10,11 +10,13 @@ import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +103,22 @@ class DistributionTest {
         return Nodes.quick(NodeProcess.in(directory.resolve(name)))
                 .launcher(home.resolve("bin/chronik"))
                 .environment("CHRONIK_JAVA_HOME", "")
-                .environment("CHRONIK_CLASS_ARCHIVE", "on");
+                .environment("CHRONIK_CLASS_ARCHIVE", "on")
+                .environment("PATH", withoutNice() + File.pathSeparator + System.getenv("PATH"));
+    }
+
+    /// A directory whose `nice` changes no priority. A training run would starve beside other tests.
+    private Path withoutNice() {
+        try {
+            Path nice = Files.createDirectories(directory.resolve("bin")).resolve("nice");
+            if (Files.notExists(nice)) {
+                Files.writeString(nice, "#!/bin/sh\nshift 2\nexec \"$@\"\n");
+                Files.setPosixFilePermissions(nice, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+            return nice.resolveSibling("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Runs a command on the bundled runtime, whichever Java the developer has chosen.
@@ -343,8 +360,7 @@ class DistributionTest {
 
         // When
         Loaded first = start(home, "before", "");
-        // The archive is made at the lowest priority that others leave it.
-        await().atMost(Deadline.after(Duration.ofMinutes(10)))
+        await().atMost(Deadline.after(Duration.ofMinutes(3)))
                 .until(() -> Files.notExists(home.resolve("lib/classes.aot.lock")));
         Loaded second = start(home, "after", "");
 
