@@ -1,6 +1,7 @@
 package io.chronik.it.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.chronik.harness.Deadline;
@@ -47,7 +48,7 @@ class LaunchScriptTest {
     static class FailingSetUp {
         @BeforeAll
         static void setUp() {
-            throw new IllegalStateException("no node");
+            fail("no node");
         }
 
         @Test
@@ -90,7 +91,7 @@ class LaunchScriptTest {
         assertThat(result.exitCode()).isOne();
         assertThat(result.out())
                 .contains("failed: LaunchScriptTest$Failing.fails\n[ERROR] java.lang.AssertionError: a record is lost")
-                .contains("failed: LaunchScriptTest$FailingSetUp\n[ERROR] java.lang.IllegalStateException: no node")
+                .contains("failed: LaunchScriptTest$FailingSetUp\n[ERROR] java.lang.AssertionError: no node")
                 .doesNotContain("slow: ")
                 .endsWith("1 passed, 2 failed, 1 skipped\n");
     }
@@ -108,8 +109,10 @@ class LaunchScriptTest {
         Command.Result result =
                 run(List.of("-Dcheck.stop.at=1"), Failing.class, Passing.class).expectSuccess();
 
-        assertThat(result.out())
-                .isEqualTo("not reached: LaunchScriptTest$Failing\nnot reached: LaunchScriptTest$Passing\n"
-                        + "0 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out().lines())
+                .containsExactly(
+                        "not reached: LaunchScriptTest$Failing",
+                        "not reached: LaunchScriptTest$Passing",
+                        "0 passed, 0 failed, 0 skipped");
     }
 }
