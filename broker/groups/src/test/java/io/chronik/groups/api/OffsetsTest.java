@@ -20,6 +20,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -42,6 +44,38 @@ class OffsetsTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 10})
+    void aStableFetchWaitsForACommitInAnOpenTransaction(int version) {
+        // Given
+        var partition = new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition().setCommittedOffset(8);
+        var topic = new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+                .setName("t")
+                .setPartitions(List.of(partition));
+        var commit = new TxnOffsetCommitRequestData()
+                .setGroupId("pending")
+                .setTransactionalId("tx")
+                .setProducerId(1)
+                .setTopics(List.of(topic));
+        server.ask(ApiKeys.TXN_OFFSET_COMMIT, 5, commit, TxnOffsetCommitResponseData.class);
+
+        // When
+        var wanted = new OffsetFetchRequestData.OffsetFetchRequestTopics().setPartitionIndexes(List.of(0));
+        if (version >= 10) wanted.setTopicId(topicId);
+        else wanted.setName("t");
+        var group = new OffsetFetchRequestData.OffsetFetchRequestGroup()
+                .setGroupId("pending")
+                .setTopics(List.of(wanted));
+        var request = new OffsetFetchRequestData().setRequireStable(true).setGroups(List.of(group));
+        OffsetFetchResponseData fetched =
+                server.ask(ApiKeys.OFFSET_FETCH, version, request, OffsetFetchResponseData.class);
+
+        // Then
+        assertThat(fetched.groups().getFirst().topics().getFirst().partitions())
+                .map(each -> Errors.forCode(each.errorCode()))
+                .containsExactly(Errors.UNSTABLE_OFFSET_COMMIT);
     }
 
     @Test

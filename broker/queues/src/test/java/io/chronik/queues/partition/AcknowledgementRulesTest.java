@@ -86,6 +86,13 @@ class AcknowledgementRulesTest {
     }
 
     @Test
+    void anAcceptBeforeARenewalStillWaitsForItsWrite() {
+        assertThat(queue.send("a", new Acknowledgement(0, 1, List.of(ACCEPT, RENEW))))
+                .isInstanceOfSatisfying(
+                        Applied.class, applied -> assertThat(applied.ticket()).isPositive());
+    }
+
+    @Test
     void renewingCanBeTurnedOff() {
         queue.configure(tuning -> tuning.renew = false);
 

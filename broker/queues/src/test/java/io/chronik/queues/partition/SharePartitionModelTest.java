@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /// Random consumers, failed and late writes, failovers, retention, compaction and changes of settings, checked against
 /// [RecordModel]. `-Dtest.scale=N` runs N times as many seeds.
-@Tag("slow")
 class SharePartitionModelTest {
     private static final int SEEDS = 300 * Integer.getInteger("test.scale", 1);
     private static final int STEPS = 250;
@@ -30,8 +29,18 @@ class SharePartitionModelTest {
     private static final List<Byte> TYPES = List.of(ACCEPT, ACCEPT, ACCEPT, RELEASE, RELEASE, REJECT, RENEW, GAP);
 
     @Test
+    void someSeedsPass() {
+        run(20);
+    }
+
+    @Test
+    @Tag("slow")
     void noRecordIsLostRepeatedEarlyOrOutOfOrder() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        run(SEEDS);
+    }
+
+    private static void run(int seeds) {
+        for (int seed = 0; seed < seeds; seed++) {
             try {
                 new History(seed).run();
             } catch (AssertionError | RuntimeException e) {

@@ -16,18 +16,24 @@ import java.util.stream.LongStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A tiered log answers as a log that has kept everything. `-Dtest.scale=N` runs more seeds.
-@Tag("slow")
 class TieredLogTwinTest {
     static LongStream seeds() {
         return LongStream.range(0, 30 * Long.getLong("test.scale", 1));
     }
 
+    @Test
+    void someSeedsPass() throws IOException {
+        for (long seed = 0; seed < 4; seed++) everyReadAndLookupHasTheAnswerOfAnUntieredTwin(seed);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void everyReadAndLookupHasTheAnswerOfAnUntieredTwin(long seed) throws IOException {
         Random random = new Random(seed);
         long cacheBytes = random.nextBoolean() ? 1 : random.nextInt(30_000);

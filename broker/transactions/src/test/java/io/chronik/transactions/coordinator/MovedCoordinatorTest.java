@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.transactions.coordinator.Transaction.Status;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,5 +180,19 @@ class MovedCoordinatorTest {
         assertThat(errorOf(node.end(producer, true))).isEqualTo(Errors.PRODUCER_FENCED);
         node.move();
         assertThat(errorOf(node.end(producer, true))).isEqualTo(Errors.PRODUCER_FENCED);
+    }
+
+    @Test
+    void addingAPartitionDoesNotRestartTheTimeout() {
+        // Given
+        ProducerAndEpoch producer = node.begun();
+        long startMs = node.known().startMs();
+        node.lanes.advance(TransactionNode.TIMEOUT_MS / 2);
+
+        // When
+        node.add(producer, new TopicPartition("t", 1)).join();
+
+        // Then
+        assertThat(node.known().startMs()).isEqualTo(startMs);
     }
 }

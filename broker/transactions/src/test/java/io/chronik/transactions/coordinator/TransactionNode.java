@@ -114,6 +114,10 @@ final class TransactionNode {
         return transactions.add(ID, producer, WRITTEN, version);
     }
 
+    CompletableFuture<Void> add(ProducerAndEpoch producer, TopicPartition partition) {
+        return transactions.add(ID, producer, Set.of(partition), version);
+    }
+
     CompletableFuture<ProducerAndEpoch> end(ProducerAndEpoch producer, boolean commit) {
         return transactions.end(ID, producer, commit, version);
     }

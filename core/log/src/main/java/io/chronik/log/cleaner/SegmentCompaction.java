@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
-/// each key, and also the keys of expired tombstones before them. The second pass copies all source segments, without superseded records, into fewer and smaller files
-/// (`<base>.log.cleaned`) and fsyncs them.
+/// each key, and also the keys of expired tombstones before them. The second pass copies all source segments, without
+/// superseded records, into fewer and smaller files (`<base>.log.cleaned`) and fsyncs them.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
 /// affects the log. Memory is bounded: if there are too many keys, the first pass stops early, the batches from

@@ -52,14 +52,23 @@ import org.junit.jupiter.api.Test;
 
 /// Random lives of small clusters. Whatever happens to nodes and whatever is asked of the controller, after each
 /// decision the state is one that is safe to be in.
-@Tag("slow")
 class ControllerPropertiesTest {
     private static final int SEQUENCES = 2_000 * Integer.getInteger("test.scale", 1);
     private static final int STEPS = 40;
 
     @Test
+    void someSeedsPass() {
+        run(60);
+    }
+
+    @Test
+    @Tag("slow")
     void everyDecisionLeavesTheClusterInASafeState() {
-        for (long seed = 1; seed <= SEQUENCES; seed++) {
+        run(SEQUENCES);
+    }
+
+    private static void run(int seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             Life life = new Life(seed);
             try {
                 life.live();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.api.records.BatchCheck;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.log.Batches;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
@@ -28,6 +29,7 @@ import io.chronik.partitions.fetch.FetchHandler;
 import io.chronik.partitions.fetch.ReadAuthorizer;
 import io.chronik.partitions.fetch.ReadReplicas;
 import io.chronik.partitions.holds.NoHolds;
+import io.chronik.replication.Acks;
 import io.chronik.replication.FetchResult;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
@@ -383,7 +386,12 @@ class ReplicatedReadsTest {
     }
 
     private ListOffsetsPartitionResponse listOffsets(int version, long timestamp) {
+        return listOffsets(version, timestamp, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    private ListOffsetsPartitionResponse listOffsets(int version, long timestamp, IsolationLevel isolation) {
         ListOffsetsRequestData data = new ListOffsetsRequestData()
+                .setIsolationLevel(isolation.id())
                 .setReplicaId(-1)
                 .setTopics(List.of(new ListOffsetsTopic()
                         .setName("topic")
@@ -402,6 +410,23 @@ class ReplicatedReadsTest {
 
     private static FollowerPosition at(int leaderEpoch, long offset, long startOffset) {
         return new FollowerPosition(OneNode.OTHER, 1, leaderEpoch, offset, offset == 0 ? -1 : 1, startOffset);
+    }
+
+    @Test
+    void aLookupByTimeFindsNothingOfAnOpenTransactionForAReaderOfCommittedRecords() {
+        // Given
+        Partition partition = node.leader(0, 1);
+        partition.lane().execute(() -> {
+            partition.admitTransaction(7, (short) 0, true, partition.view());
+            MemoryRecords open = Batches.transactional(7, 0, 0, Batches.record(1_000, "key", "open"));
+            partition.append(open, Acks.ALL, 30_000, _ -> {});
+        });
+        node.syncer.runRound();
+        partition.lane().execute(() -> partition.onFollowerFetch(at(1, 1, 0)));
+
+        // Then
+        assertThat(listOffsets(10, 5, IsolationLevel.READ_UNCOMMITTED).offset()).isZero();
+        assertThat(listOffsets(10, 5, IsolationLevel.READ_COMMITTED).offset()).isEqualTo(-1);
     }
 
     @Test
