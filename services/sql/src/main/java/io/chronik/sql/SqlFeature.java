@@ -53,8 +53,7 @@ public final class SqlFeature implements Service {
 
     @Override
     public void configure(ServiceNode node) {
-        if (!node.config().settings().text(QueryPort.LISTENER).orElse("off").equals("off"))
-            configurePostgres(node);
+        if (!node.config().settings().text(QueryPort.LISTENER).orElse("off").equals("off")) configurePostgres(node);
         node.router()
                 .addLazily(
                         List.of("/v1/sql", "/_sql"),
