@@ -10,7 +10,7 @@ class ControllerRequestsTest {
     @Test
     void onlyRequestsThatChangeNothingRespondBeforeTheirNodeHasAppliedTheResult() {
         assertThat(ControllerRequests.OF_CLIENTS)
-                .filteredOn(request -> request.respondWhen() != ControllerRequest.RespondWhen.PUBLISHED)
+                .filteredOn(request -> request.respondWhen() == ControllerRequest.RespondWhen.COMMITTED)
                 .map(ControllerRequest::api)
                 .containsExactlyInAnyOrder(ApiKeys.LIST_PARTITION_REASSIGNMENTS, ApiKeys.DESCRIBE_QUORUM);
     }
