@@ -2,6 +2,7 @@ package io.chronik.transactions.coordinator;
 
 import static io.chronik.transactions.coordinator.TransactionNode.TIMEOUT_MS;
 import static io.chronik.transactions.coordinator.TransactionNode.errorOf;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.transactions.coordinator.Transaction.Status;
@@ -186,13 +187,13 @@ class MovedCoordinatorTest {
     void addingAPartitionDoesNotRestartTheTimeout() {
         // Given
         ProducerAndEpoch producer = node.begun();
-        long startMs = node.known().startMs();
+        long startMs = requireNonNull(node.known()).startMs();
         node.lanes.advance(TransactionNode.TIMEOUT_MS / 2);
 
         // When
         node.add(producer, new TopicPartition("t", 1)).join();
 
         // Then
-        assertThat(node.known().startMs()).isEqualTo(startMs);
+        assertThat(requireNonNull(node.known()).startMs()).isEqualTo(startMs);
     }
 }
