@@ -31,7 +31,6 @@ class LedgerTest {
     private static final int ACCOUNTS = 50;
     private static final int TRANSFERS = 2_000;
     private static final int KILLS = 6;
-    private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private final Path directory = TempDirs.create("chronik-it-spring");
     private final List<String> expected = new ArrayList<>();
