@@ -7,6 +7,7 @@ import io.chronik.api.ServingNode;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.isolation.Causes;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.sql.copies.node.ParquetCopies;
@@ -95,8 +96,10 @@ public final class SqlFeature implements Service {
         try {
             port = ServiceLoader.load(QueryPort.class, QueryPort.class.getClassLoader())
                     .findFirst();
-        } catch (ServiceConfigurationError | LinkageError _) {
-            port = Optional.empty();
+        } catch (ServiceConfigurationError | LinkageError failure) {
+            String problem = NO_POSTGRES + " Cause: " + Causes.describe(failure);
+            node.health().add(() -> List.of(problem));
+            return;
         }
         if (port.isPresent()) postgres = port.get().configure(node.config());
         else node.health().add(() -> List.of(NO_POSTGRES));
