@@ -45,8 +45,7 @@ public final class AffectedTests {
         Optional<String> module = checkout.moduleOf(path).filter(name -> !name.equals("testing/harness"));
         if (module.isPresent() && path.startsWith(module.get() + TestSource.DIRECTORY)) {
             addSource(path);
-            // Some tests read the sources of all others.
-            addSources(source -> source.text().contains("\"src/test/java\""));
+            addSources(AffectedTests::readsAllTests);
         } else if (module.isPresent()) {
             modules.addAll(checkout.withDependents(module.get()));
         } else if (TEXT.matcher(path).matches()) {
@@ -56,8 +55,12 @@ public final class AffectedTests {
         }
     }
 
+    private static boolean readsAllTests(TestSource source) {
+        return source.text().contains("\"src/test/java\"");
+    }
+
     private static boolean namesDirectoryOf(TestSource source, String path) {
-        if (source.text().contains("(Path.of(\"../..\")")) return true;
+        if (source.text().contains("(Path.of(\"../..\")") && !readsAllTests(source)) return true;
         for (int end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) {
             String directory = path.substring(0, end);
             if (source.text().contains(directory + "\"") || source.text().contains(directory + "/\"")) return true;

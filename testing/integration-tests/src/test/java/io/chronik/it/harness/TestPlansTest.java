@@ -74,6 +74,16 @@ class TestPlansTest {
     }
 
     @Test
+    void aTestThatReadsAllTestsIsAffectedByThemAndByNoPage() {
+        TestSource reader = source("testing/it", "StyleTest", "read(Path.of(\"../..\")) \"src/test/java\"");
+        Checkout checkout = new Checkout(CHECKOUT.dependencies(), List.of(reader));
+
+        assertThat(AffectedTests.of(checkout, List.of("core/log/src/test/java/TailTest.java")))
+                .containsExactly(reader);
+        assertThat(AffectedTests.of(checkout, List.of("docs/design/log.md"))).isEmpty();
+    }
+
+    @Test
     void theBuildAndTheHarnessAffectAllTests() {
         for (String path : List.of("pom.xml", "chronik", "testing/harness/src/main/java/Deadline.java"))
             assertThat(affectedBy(path)).hasSize(6);
