@@ -74,6 +74,7 @@ public final class TestCluster implements AutoCloseable {
                     "chronik.sentinel.enable=false",
                     // No test may depend on how full the host's disk is.
                     "chronik.balancer.disk.percent=100",
+                    "chronik.trash.min.free.bytes=0",
                     "offsets.topic.num.partitions=1",
                     "transaction.state.log.num.partitions=1");
             set(id, settings);

@@ -13,6 +13,8 @@ public final class Deadline {
 
     private static final double LONGEST_STRETCH = 3;
 
+    private static final int REQUESTS = 8;
+
     private Deadline() {}
 
     public static Duration get() {
@@ -20,6 +22,11 @@ public final class Deadline {
         return stretched(
                 Duration.ofSeconds(Long.getLong("test.deadline.seconds", 120)),
                 load / Runtime.getRuntime().availableProcessors());
+    }
+
+    /// For one request of a client that tries again, for instance at another node than one that hangs.
+    public static Duration ofRequest() {
+        return get().dividedBy(REQUESTS);
     }
 
     public static long ms() {

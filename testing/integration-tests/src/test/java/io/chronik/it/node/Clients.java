@@ -26,7 +26,8 @@ public final class Clients {
     private Clients() {}
 
     public static Admin admin(Node node) {
-        return admin(node, "request.timeout.ms", 15_000, "default.api.timeout.ms", 30_000);
+        int requestMs = (int) Deadline.ofRequest().toMillis();
+        return admin(node, "request.timeout.ms", requestMs, "default.api.timeout.ms", 2 * requestMs);
     }
 
     public static Admin admin(Node node, Object... settings) {

@@ -1,5 +1,6 @@
 package io.chronik.it.node;
 
+import io.chronik.harness.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,14 +14,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /// Fetches a node's HTTP endpoints.
 public final class Pages {
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private Pages() {}
 
@@ -60,7 +59,7 @@ public final class Pages {
 
     private static HttpResponse<String> get(HttpClient client, String address) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address))
-                .timeout(Duration.ofSeconds(10))
+                .timeout(Deadline.ofRequest())
                 .build();
         try {
             return client.send(request, HttpResponse.BodyHandlers.ofString());
