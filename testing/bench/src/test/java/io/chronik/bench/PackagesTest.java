@@ -1,21 +1,18 @@
 package io.chronik.bench;
 
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import org.junit.jupiter.api.Tag;
+import io.chronik.harness.classes.CompiledClass;
+import io.chronik.harness.classes.PackageCycles;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class PackagesTest {
     @Test
     void packagesDependOnEachOtherInOneDirection() {
-        slices().matching("io.chronik.bench.(**)")
-                .should()
-                .beFreeOfCycles()
-                .check(new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages("io.chronik.bench"));
+        List<CompiledClass> classes = CompiledClass.allIn("io.chronik.bench");
+
+        assertThat(classes).isNotEmpty();
+        assertThat(PackageCycles.among(classes)).isEmpty();
     }
 }

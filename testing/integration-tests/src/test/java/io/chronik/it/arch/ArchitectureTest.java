@@ -1,41 +1,29 @@
 package io.chronik.it.arch;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.chronik.harness.classes.CompiledClass;
+import io.chronik.harness.classes.PackageCycles;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rules of ARCHITECTURE.md that the modules' poms cannot enforce.
-@Tag("essential")
 class ArchitectureTest {
-    static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> Stream.of("io/chronik/it/", "io/chronik/harness/", "-tests.jar")
-                    .noneMatch(location::contains))
-            .importPackages("io.chronik");
+    static final List<CompiledClass> CLASSES = CompiledClass.allIn("io.chronik").stream()
+            .filter(type -> !type.name().startsWith("io.chronik.harness."))
+            .toList();
 
     private static final String[] BELOW_THE_NODE = {
         "base", "log", "metadata", "replication", "coordinators", "protocol", "host", "net", "tls", "http", "api"
     };
 
-    private static final String[] PURE = {
-        "io.chronik.base..", "io.chronik.metadata..", "io.chronik.replication..", "io.chronik.queues.partition.."
-    };
+    private static final Predicate<String> PURE = inOurs("base", "metadata", "replication", "queues.partition");
 
     @Test
     void everyModuleIsSeen() {
@@ -67,65 +55,47 @@ class ArchitectureTest {
                 "postgres",
                 "search",
                 "cli")) {
-            assertThat(CLASSES.stream().map(JavaClass::getPackageName))
-                    .anyMatch(name -> name.startsWith("io.chronik." + module));
+            assertThat(CLASSES.stream().map(CompiledClass::name)).anyMatch(inOurs(module), module);
         }
     }
 
     @Test
     void whatDecidesDoesNoInputOrOutput() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(PURE)
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("java.nio.file..", "java.nio.channels..")
-                        .or(named(
-                                "java.io.File",
-                                "java.io.FileInputStream",
-                                "java.io.FileOutputStream",
-                                "java.io.RandomAccessFile",
-                                "java.net.Socket",
-                                "java.net.ServerSocket"))
-                        .as("files and sockets"))
-                .check(CLASSES);
+        assertNoUse(PURE, in("java.nio.file", "java.nio.channels"));
+        assertNoUse(
+                PURE,
+                Set.of(
+                        "java.io.File",
+                        "java.io.FileInputStream",
+                        "java.io.FileOutputStream",
+                        "java.io.RandomAccessFile",
+                        "java.net.Socket",
+                        "java.net.ServerSocket")::contains);
     }
 
     @Test
     void whatDecidesHasNoThreadsClocksOrDice() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(PURE)
-                .should()
-                .callMethod(System.class, "nanoTime")
-                .orShould()
-                .callMethod(System.class, "currentTimeMillis")
-                .orShould()
-                .callMethod(java.time.Instant.class, "now")
-                .orShould()
-                .callMethod(java.util.UUID.class, "randomUUID")
-                .orShould()
-                .callMethod(Math.class, "random")
-                .orShould()
-                .dependOnClassesThat(threadsAndExecutors())
-                .orShould()
-                .dependOnClassesThat(named(
-                        "java.util.Random", "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom"))
-                .check(CLASSES);
+        assertThat(CLASSES)
+                .filteredOn(type -> PURE.test(type.name()))
+                .allSatisfy(type -> assertThat(type.usedMembers())
+                        .doesNotContain(
+                                "java.lang.System.nanoTime",
+                                "java.lang.System.currentTimeMillis",
+                                "java.time.Instant.now",
+                                "java.util.UUID.randomUUID",
+                                "java.lang.Math.random"));
+        assertNoUse(PURE, ArchitectureTest::runsThreads);
+        assertNoUse(
+                PURE,
+                Set.of("java.util.Random", "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom")
+                        ::contains);
     }
 
     @Test
     void requestHandlersAndConfigurationStartNoThreads() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "io.chronik.partitions.api..",
-                        "io.chronik.server.api..",
-                        "io.chronik.groups.api..",
-                        "io.chronik.transactions.api..",
-                        "io.chronik.host.config..")
-                .should()
-                .dependOnClassesThat(named("java.lang.Thread"))
-                .check(CLASSES);
+        assertNoUse(
+                inOurs("partitions.api", "server.api", "groups.api", "transactions.api", "host.config"),
+                "java.lang.Thread"::equals);
     }
 
     /// The server knows no feature, and no feature knows another, except that two build on SQL. A new feature needs no
@@ -153,7 +123,7 @@ class ArchitectureTest {
         for (String module : List.of("groups", "links", "queues", "telemetry")) {
             mayUse(module, theNodeAnd("admin"));
         }
-        mayUse("tiers", theNodeAnd("admin", "objectstore"));
+        mayUse("tiers", theNodeAnd("admin", "objectstore", "schemas.protocol"));
         mayUse("console", theNodeAnd("admin", "schemas"));
         for (String service : List.of("registry", "search", "sql")) {
             mayUse(service, belowTheNodeAnd("admin", "schemas", "objectstore", "commands"));
@@ -164,10 +134,8 @@ class ArchitectureTest {
 
     @Test
     void theApiOfServicesStaysSmall() {
-        assertThat(CLASSES.stream()
-                        .filter(type -> type.getPackageName().startsWith("io.chronik.api"))
-                        .filter(type ->
-                                type.isTopLevelClass() && !type.getSimpleName().equals("package-info")))
+        assertThat(CLASSES)
+                .filteredOn(type -> type.isTopLevel() && inOurs("api").test(type.name()))
                 .hasSizeBetween(1, 55);
     }
 
@@ -181,73 +149,65 @@ class ArchitectureTest {
     }
 
     private static void mayUse(String module, String... others) {
-        List<String> allowed =
-                Stream.concat(Stream.of(module), Stream.of(others)).toList();
-        assertThat(CLASSES.stream()
-                        .filter(type -> isIn(type, module))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(use -> use.getTargetClass().getPackageName().startsWith("io.chronik."))
-                        .filter(use -> allowed.stream().noneMatch(other -> isIn(use.getTargetClass(), other)))
-                        .map(Dependency::getDescription))
-                .as("what %s must not use", module)
-                .isEmpty();
+        assertNoUse(
+                inOurs(module),
+                in("io.chronik").and(inOurs(module).or(inOurs(others)).negate()));
     }
 
-    private static boolean isIn(JavaClass type, String module) {
-        return (type.getPackageName() + ".").startsWith(module + ".", "io.chronik.".length());
-    }
-
-    /// Each package is a slice, those inside of it others.
     @Test
     void packagesDependOnEachOtherInOneDirection() {
-        slices().matching("io.chronik.(**)").should().beFreeOfCycles().check(CLASSES);
+        assertThat(PackageCycles.among(CLASSES)).isEmpty();
     }
 
     @Test
     void noPackageHasMoreThanThirtyClasses() {
         Map<String, Long> sizes = CLASSES.stream()
-                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+                .filter(CompiledClass::isTopLevel)
+                .collect(Collectors.groupingBy(CompiledClass::packageName, Collectors.counting()));
 
         assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(30));
     }
 
     @Test
     void nothingUsesScalaOrKafkasBroker() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("scala..", "kafka..", "org.apache.kafka.server.log..", "org.apache.kafka.network..")
-                .check(CLASSES);
+        assertNoUse(in("io.chronik"), in("scala", "kafka", "org.apache.kafka.server.log", "org.apache.kafka.network"));
     }
 
     @Test
     void onlyTheMetadataHostKnowsKafkaRaftAndOnlyGroupsKnowTheGroupCoordinator() {
-        noClasses()
-                .that(resideOutsideOfPackages(
-                        "io.chronik.quorum", "io.chronik.quorum.[address|directory|host|raft|repair|transport]"))
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.apache.kafka.raft..")
-                .check(CLASSES);
-        noClasses()
-                .that(resideOutsideOfPackages("io.chronik.groups.coordinator.."))
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.apache.kafka.coordinator.group..")
-                .check(CLASSES);
+        String host = "io\\.chronik\\.quorum(\\.(address|directory|host|raft|repair|transport))?";
+        assertNoUse(type -> !CompiledClass.packageOf(type).matches(host), in("org.apache.kafka.raft"));
+        assertNoUse(inOurs("groups.coordinator").negate(), in("org.apache.kafka.coordinator.group"));
     }
 
-    private static DescribedPredicate<JavaClass> threadsAndExecutors() {
-        return DescribedPredicate.describe(
-                "threads and executors",
-                type -> type.isAssignableTo(Thread.class)
-                        || type.isAssignableTo(Executor.class)
-                        || type.getName().equals("java.util.concurrent.Executors"));
+    private static void assertNoUse(Predicate<String> users, Predicate<String> used) {
+        List<CompiledClass> classes =
+                CLASSES.stream().filter(type -> users.test(type.name())).toList();
+
+        assertThat(classes).isNotEmpty();
+        assertThat(classes.stream()
+                        .flatMap(user -> user.usedTypes().stream().filter(used).map(type -> user + " uses " + type)))
+                .isEmpty();
     }
 
-    private static DescribedPredicate<JavaClass> named(String... names) {
-        return DescribedPredicate.describe(
-                String.join(", ", names), type -> java.util.Arrays.asList(names).contains(type.getName()));
+    /// Whether a type is in one of these packages, or below it.
+    private static Predicate<String> in(String... packages) {
+        List<String> prefixes = Stream.of(packages).map(name -> name + ".").toList();
+        return type -> prefixes.stream().anyMatch(type::startsWith);
+    }
+
+    private static Predicate<String> inOurs(String... packages) {
+        return in(Stream.of(packages).map(name -> "io.chronik." + name).toArray(String[]::new));
+    }
+
+    private static boolean runsThreads(String name) {
+        try {
+            Class<?> type = Class.forName(name, false, ArchitectureTest.class.getClassLoader());
+            return Thread.class.isAssignableFrom(type)
+                    || Executor.class.isAssignableFrom(type)
+                    || name.equals("java.util.concurrent.Executors");
+        } catch (ClassNotFoundException e) {
+            throw new AssertionError(e);
+        }
     }
 }

@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClass;
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
+import io.chronik.harness.classes.CompiledClass;
 import io.chronik.protocol.extension.Codec;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.extension.MalformedMessage;
@@ -56,12 +55,10 @@ class WireFormatTest {
 
     @BeforeAll
     static void load() throws IOException, ReflectiveOperationException {
-        for (JavaClass owner : ArchitectureTest.CLASSES.get(Extension.class).getConstructorCallsToSelf().stream()
-                .map(JavaAccess::getOriginOwner)
-                .filter(caller -> !caller.isEquivalentTo(Extension.class))
-                .distinct()
-                .toList()) {
-            List<Extension<?, ?>> declared = declaredIn(owner.reflect());
+        String extension = Extension.class.getName();
+        for (CompiledClass owner : ArchitectureTest.CLASSES) {
+            if (owner.name().equals(extension) || !owner.usedMembers().contains(extension + ".<init>")) continue;
+            List<Extension<?, ?>> declared = declaredIn(Class.forName(owner.name()));
             assertThat(declared).as("the static extensions of %s", owner).isNotEmpty();
             EXTENSIONS.addAll(declared);
         }
