@@ -2,6 +2,7 @@ package io.chronik.http.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,17 @@ class SessionsTest {
         assertThat(sessions.use(token, Sessions.IDLE_MS)).isPresent();
         assertThat(sessions.use(token, 2 * Sessions.IDLE_MS)).isPresent();
         assertThat(sessions.use(token, 3 * Sessions.IDLE_MS + 1)).isEmpty();
+    }
+
+    @Test
+    void aSessionEndsWithItsUsersPassword() {
+        AtomicBoolean isValid = new AtomicBoolean(true);
+        String token = sessions.begin(new UserDirectory.User(new KafkaPrincipal("User", "ann"), isValid::get), 0);
+        assertThat(sessions.use(token, 0)).isPresent();
+
+        isValid.set(false);
+
+        assertThat(sessions.use(token, 0)).isEmpty();
     }
 
     @Test

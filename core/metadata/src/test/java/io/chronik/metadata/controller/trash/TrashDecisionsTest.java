@@ -33,6 +33,7 @@ import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
@@ -302,6 +303,25 @@ class TrashDecisionsTest {
         assertThat(overCount).extracting(TrashPurges.Purged::name).containsExactly("t0");
         assertThat(withinMemory.trash().topics()).hasSizeBetween(900, 1_100);
         assertThat(withinMemory.trash().oldestFirst().getLast().name()).isEqualTo("t10000");
+    }
+
+    @Test
+    void aPurgeWithAnIdSparesTheOtherTopicsOfThatName() {
+        delete("orders", DELETED_MS);
+        var partitions = List.of(PartitionImage.fresh(List.of(1), List.of(1)));
+        image = image.apply(new Command.CreateTopic("orders", NEW_ID, partitions, new TreeMap<>()));
+        delete("orders", DELETED_MS + 1);
+
+        assertThat(TrashPurges.named(Set.of("orders"), Optional.of(NEW_ID), image)
+                        .reply())
+                .extracting(TrashPurges.Purged::topicId)
+                .containsExactly(NEW_ID);
+        assertThat(TrashPurges.named(Set.of("orders"), Optional.empty(), image).reply())
+                .extracting(TrashPurges.Purged::topicId)
+                .containsExactly(ORDERS, NEW_ID);
+        assertThat(TrashPurges.named(Set.of("other"), Optional.of(NEW_ID), image)
+                        .reply())
+                .isEmpty();
     }
 
     @Test

@@ -1,0 +1,28 @@
+package io.chronik.log.cleaner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class KeyOffsetsTest {
+    private static final int KEYS = 3_000;
+
+    private final KeyOffsets map = new KeyOffsets(KEYS);
+
+    private KeyOffsets at(int key) {
+        map.add(ByteBuffer.allocate(Integer.BYTES).putInt(0, key));
+        return map;
+    }
+
+    @Test
+    void eachKeyKeepsItsNewestOffsetWhileTheMapGrows() {
+        for (int key = 0; key < KEYS; key++) at(key).put(key);
+        for (int key = 0; key < KEYS; key += 2) at(key).put(KEYS + key);
+
+        for (int key = 0; key < KEYS; key++) assertThat(at(key).newest()).isEqualTo(key % 2 == 0 ? KEYS + key : key);
+        assertThat(at(KEYS).newest()).isEqualTo(-1);
+        assertThat(map.hasRoomFor(0)).isTrue();
+        assertThat(map.hasRoomFor(1)).isFalse();
+    }
+}
