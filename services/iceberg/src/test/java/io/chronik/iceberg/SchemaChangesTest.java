@@ -10,13 +10,11 @@ import io.chronik.sql.table.MemorySubject;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 class SchemaChangesTest {
     private final MemorySubject subject = new MemorySubject("t-value");
     private final TestTable t;

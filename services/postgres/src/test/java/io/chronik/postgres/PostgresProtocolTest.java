@@ -51,13 +51,11 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The protocol, the limits and authentication. Queries go to a source that never ends and counts its readers.
 @SuppressWarnings("NullAway.Init")
-@Tag("slow")
 class PostgresProtocolTest {
     private static final int SCALE = Integer.getInteger("test.scale", 1);
     private static final int SSL_REQUEST = 1234 << 16 | 5679;

@@ -35,12 +35,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Restores one backup, of a node that had some of everything, in different ways.
-@Tag("slow")
 class RestoreTest {
     private static final long TIME_MS = System.currentTimeMillis() - 60_000;
     private static final String UNSECURED = "chronik.restore.allow.unsecured=true";

@@ -18,11 +18,9 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class LinkCredentialsTest {
     private static final String SECRET = "a-value-that-is-secret";
     private static final Map<String, String> PROPERTIES = Map.of("client.id", SECRET);

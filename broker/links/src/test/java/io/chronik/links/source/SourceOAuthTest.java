@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /// The source is a real node that accepts the tokens of an issuer in this test.
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
-@Tag("slow")
 class SourceOAuthTest {
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
     private static final int ED25519_KEY_BYTES = 32;

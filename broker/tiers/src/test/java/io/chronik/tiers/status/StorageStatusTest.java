@@ -31,13 +31,11 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two real nodes in the test's process. The first has a store and is the only voter; the second lacks the setting.
 /// Requests go to the second, so that the local figures come from a peer.
-@Tag("slow")
 class StorageStatusTest {
 
     @Test

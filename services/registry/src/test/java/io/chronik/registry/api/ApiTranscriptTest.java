@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// allow READ a, WRITE b      the only permissions from here on
 /// let NAME TEXT              defines $NAME as TEXT in a JSON string; schemas.txt has those that all transcripts share
 /// ```
-@Tag("slow")
 class ApiTranscriptTest {
     private static final Pattern VARIABLE = Pattern.compile("\\$([A-Z][A-Z0-9_]*)");
 

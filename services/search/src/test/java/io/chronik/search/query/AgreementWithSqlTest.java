@@ -10,11 +10,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A search finds what reading every record would find, or says what it has left out.
-@Tag("slow")
 class AgreementWithSqlTest {
     private static final String ENVELOPE = """
             {'schema':{'type':'struct','fields':[{'field':'note','type':'string'},

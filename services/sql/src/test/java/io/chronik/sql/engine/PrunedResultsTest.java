@@ -15,14 +15,12 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The unpruned results come from plain DuckDB tables with the same records.
-@Tag("slow")
 class PrunedResultsTest {
     private static final int SEEDS = 6 * Integer.getInteger("test.scale", 1);
     private static final int QUERIES_PER_SEED = 12;

@@ -11,11 +11,9 @@ import io.chronik.server.TestCluster;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class TimeLimitsTest {
     private static final int RECORDS = 40_000;
     private static final long START_MS = System.currentTimeMillis() - RECORDS;

@@ -50,7 +50,7 @@ class LeaderLossTest {
         node.launcher(Program.distribution().resolve("bin/chronik"))
                 .environment("CHRONIK_CLASS_ARCHIVE", "off")
                 .environment("CHRONIK_HEAP_OPTS", "-Xmx256m")
-                .environment("CHRONIK_OPTS", "-XX:TieredStopAtLevel=1")
+                .environment("CHRONIK_OPTS", NodeProcess.QUICK_START)
                 .set("chronik.sentinel.enable", "false")
                 .set("min.insync.replicas", "2");
     }

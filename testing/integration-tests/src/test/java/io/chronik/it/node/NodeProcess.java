@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe, except for the observing methods.
 public final class NodeProcess implements Node, AutoCloseable {
+    /// The flags of a JVM that lives for seconds.
+    public static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
     private final Path directory;
     private final int port;

@@ -19,7 +19,6 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SecurityChecksTest {
@@ -57,7 +56,6 @@ class SecurityChecksTest {
     }
 
     @Test
-    @Tag("slow")
     void anUnsecuredClusterHasAFindingForEachListener() {
         assertThat(found(
                         new AuthorizationState("off", false, false, NONE),
