@@ -26,8 +26,8 @@ build() {
   rm -f "$built"
   touch "$built.new"
   maven -T 2 -DskipTests -pl '!.ci/lint' "$@" package && mv "$built.new" "$built" || return
-  # The product alone, on one thread, takes about three quarters of that.
-  ! $is_first || echo $(((SECONDS - from) * 3 / 4)) >"$first_build"
+  # The product alone, on one thread, takes about five sixths of that.
+  ! $is_first || echo $(((SECONDS - from) * 5 / 6)) >"$first_build"
 }
 
 # build_modules MODULE...: builds them with their tests, and what they depend on.

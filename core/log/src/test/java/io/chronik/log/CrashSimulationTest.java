@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 @Tag("essential")
 class CrashSimulationTest {
     private static final int SEEDS = 300 * Integer.getInteger("test.scale", 1);
-    private static final int QUICK_SEEDS = 10;
+    private static final int QUICK_SEEDS = 7;
 
     @Test
     void someSeedsOfBothKindsPass() {

@@ -15,6 +15,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogThreadsTest {
@@ -36,6 +37,7 @@ class LogThreadsTest {
     }
 
     @Test
+    @Tag("slow")
     void aDirectoryNeedsNoThreadButTheCallers() throws IOException {
         // Given
         FileLogStore store = open();
@@ -84,6 +86,7 @@ class LogThreadsTest {
     }
 
     @Test
+    @Tag("slow")
     void aClosedLogCanBeMovedAwayAndBack() throws IOException {
         // Given: two logs in the journal, of which one is closed
         FileLogStore store = open();

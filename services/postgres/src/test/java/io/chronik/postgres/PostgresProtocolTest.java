@@ -51,6 +51,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class PostgresProtocolTest {
     }
 
     @Test
+    @Tag("slow")
     void wrongPasswordsAndUnknownUsersAreRejectedAfterADelay() {
         long startNs = System.nanoTime();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

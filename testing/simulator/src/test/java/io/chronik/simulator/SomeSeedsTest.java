@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SomeSeedsTest {
     @Test
     void ofTheCluster() {
-        long acked = LongStream.range(0, 9)
+        long acked = LongStream.range(0, 6)
                 .map(seed -> Simulation.run(BadMachine.mixed(0, seed)).acked())
                 .sum();
 

@@ -35,10 +35,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Restores one backup, of a node that had some of everything, in different ways.
+@Tag("essential")
 class RestoreTest {
     private static final long TIME_MS = System.currentTimeMillis() - 60_000;
     private static final String UNSECURED = "chronik.restore.allow.unsecured=true";
@@ -262,6 +264,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunningClusterTakesSingleTopicsButNoWholeBackup() {
         try (LocalNode node = new LocalNode(directory)) {
             // Given

@@ -14,6 +14,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a mirror's log holds after a link has copied into it.
@@ -260,6 +261,7 @@ class MirroredBatchesTest {
 
     /// An exception on a lane would stop the node, and a batch that recovery cannot parse would keep it down.
     @Test
+    @Tag("slow")
     void corruptedResponsesNeverThrow() {
         for (int seed = 0; seed < 300 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);

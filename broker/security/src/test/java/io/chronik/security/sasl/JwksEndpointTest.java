@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ class JwksEndpointTest {
     }
 
     @Test
+    @Tag("slow")
     void theKeystoreAndTheCipherSuitesAreUsed() throws Exception {
         serve(true);
         trust(authority);

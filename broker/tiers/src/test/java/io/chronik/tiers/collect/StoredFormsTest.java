@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoredFormsTest {
@@ -69,6 +70,7 @@ class StoredFormsTest {
     }
 
     @Test
+    @Tag("slow")
     void idSetHoldsAMillionIds() {
         long[] ids = LongStream.concat(LongStream.range(0, 1_000), new Random(1).longs(1_000_000))
                 .toArray();

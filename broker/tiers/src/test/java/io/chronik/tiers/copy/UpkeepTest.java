@@ -64,6 +64,7 @@ class UpkeepTest extends CopyingNode {
     }
 
     @Test
+    @Tag("slow")
     void aClaimOfAnEmptiedStoreRepairsAllOfALargeCopyAtOnce() {
         backUp(400);
         store.objects().clear();
@@ -162,6 +163,7 @@ class UpkeepTest extends CopyingNode {
     }
 
     @Test
+    @Tag("slow")
     void aRestoredCopyMovesIntoTheOwnStoreAndIsReportedUntilThen() {
         // Given
         log = TestSettings.segmentBytes(10 * BATCH_BYTES).withRetention(log.retention());

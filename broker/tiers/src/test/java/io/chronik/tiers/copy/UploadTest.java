@@ -11,6 +11,7 @@ import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentIndex;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -296,6 +297,7 @@ class UploadTest extends CopyingNode {
     }
 
     @Test
+    @Tag("slow")
     void manyPartitionsShareFewCommitsAndTheConcurrency() {
         // Given
         log = log.withTiering(new TieringSettings(true, 0, -1));

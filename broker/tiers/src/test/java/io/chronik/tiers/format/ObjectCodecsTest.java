@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,6 +104,7 @@ class ObjectCodecsTest {
 
     @ParameterizedTest
     @MethodSource("forms")
+    @Tag("slow")
     void corruptionWithAValidChecksumFailsInNoOtherWay(Form form) {
         Random random = new Random(2);
         int rejected = 0;

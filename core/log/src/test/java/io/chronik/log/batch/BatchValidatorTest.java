@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -164,6 +165,7 @@ class BatchValidatorTest {
     /// What the wire carries counts for max.message.bytes, whatever it unfolds to.
     @ParameterizedTest
     @EnumSource(value = CompressionType.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void takesALargeRecordThatIsSmallWhenCompressed(CompressionType type) {
         SimpleRecord[] many = new SimpleRecord[70];
         for (int i = 0; i < many.length; i++) many[i] = new SimpleRecord(1000, null, new byte[200_000]);

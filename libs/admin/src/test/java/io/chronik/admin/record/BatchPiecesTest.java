@@ -60,6 +60,7 @@ class BatchPiecesTest {
     }
 
     @Test
+    @Tag("slow")
     void aQueryReadsABatchOfAnySizeAndFailsOnlyAtARecordThatIsTooLarge() {
         // Given
         byte[] value = new byte[BatchDecoder.MAX_RECORD_BYTES];

@@ -221,6 +221,7 @@ class SearchTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aBatchOfAnySizeIsSearchedAroundARecordThatIsTooLarge(boolean backwards) {
         // Given
         SimpleRecord[] records = new SimpleRecord[400];

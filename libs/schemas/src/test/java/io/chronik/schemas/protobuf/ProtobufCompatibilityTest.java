@@ -14,6 +14,7 @@ import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource.Dependency;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +130,7 @@ class ProtobufCompatibilityTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongChainOfImportedTypesIsFollowedToItsEnd() throws Exception {
         String chain = PROTO3
                 + IntStream.range(0, 3_000)

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -235,6 +236,7 @@ class ProtobufPayloadTest {
     }
 
     @Test
+    @Tag("slow")
     void aSmallPayloadCannotDecodeToUnlimitedJson() throws Exception {
         PayloadCodec codec = codec(PROTO3 + "message M { repeated E e = 1; } enum E { " + "A".repeat(400) + " = 0; }");
         byte[] zeros = BytesValue.of(ByteString.copyFrom(new byte[50_000])).toByteArray();
@@ -293,6 +295,7 @@ class ProtobufPayloadTest {
 
     @ParameterizedTest
     @MethodSource("schemas")
+    @Tag("slow")
     void validationAgreesWithProtobufJavaOnCorruptedPayloads(String text) throws Exception {
         PayloadCodec codec = codec(text);
         Descriptor type = Protos.firstMessage(text);

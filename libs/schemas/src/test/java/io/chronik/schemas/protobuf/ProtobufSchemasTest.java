@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -423,6 +424,7 @@ class ProtobufSchemasTest {
     }
 
     @Test
+    @Tag("slow")
     void corruptedTextIsRejectedOrPrintsAsAValidSchema() throws Exception {
         var random = new Random(1);
         int accepted = 0;
@@ -437,6 +439,7 @@ class ProtobufSchemasTest {
     }
 
     @Test
+    @Tag("slow")
     void aCorruptedDescriptorIsRejectedOrPrintsAsAValidSchema() throws Exception {
         var random = new Random(2);
         int accepted = 0;

@@ -11,6 +11,7 @@ import io.chronik.server.TestCluster;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class TimeLimitsTest {
     private record Scan(long wantedRecords, long bytes) {}
 
     @Test
+    @Tag("slow")
     void onePercentOfTheTimeReadsAtMostTwoPercentOfTheBytesAlsoAfterARestart(@TempDir Path directory) {
         try (TestCluster cluster = new TestCluster(directory, 1)) {
             // Given records that are up to 6 ms out of order

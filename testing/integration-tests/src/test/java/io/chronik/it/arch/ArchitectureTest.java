@@ -11,9 +11,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rules of ARCHITECTURE.md that the modules' poms cannot enforce.
+@Tag("essential")
 class ArchitectureTest {
     static final List<CompiledClass> CLASSES = CompiledClass.allIn("io.chronik").stream()
             .filter(type -> !type.name().startsWith("io.chronik.harness."))

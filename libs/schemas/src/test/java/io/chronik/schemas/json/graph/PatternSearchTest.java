@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PatternSearchTest {
@@ -29,6 +30,7 @@ class PatternSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void anyTextIsAPatternOrIsReported() {
         int matched = 0;
         for (int i = 0; i < 10_000 * SCALE; i++) {
