@@ -35,6 +35,9 @@ public final class LogCompaction {
     /// No tombstone below [#cleanEndOffset] expires earlier. If that is wrong, it stays for one more compaction.
     private long earliestHorizonMs = Long.MIN_VALUE;
 
+    /// The last compaction could not remove all expired tombstones, so the next is due at once.
+    private boolean hasExpiredLeft;
+
     LogCompaction(SegmentedLog log, long cleanEndOffset) {
         this.log = log;
         this.cleanEndOffset = cleanEndOffset;
@@ -90,7 +93,9 @@ public final class LogCompaction {
                 || !log.context.damage().ranges().isEmpty()) return List.of();
         log.segments.rollWhenOld(policy.settings(), policy.nowMs());
         List<Segment> cleanable = policy.cleanable(log.segments.complete());
-        return policy.isDue(cleanable) ? cleanable : List.of();
+        boolean goesOn =
+                hasExpiredLeft && !cleanable.isEmpty() && cleanable.getLast().nextOffset() >= cleanEndOffset;
+        return goesOn || policy.isDue(cleanable) ? cleanable : List.of();
     }
 
     /// Replaces the source segments with the output of `done`, which has run. Changes nothing if it or the log has
@@ -106,6 +111,7 @@ public final class LogCompaction {
             if (swap.isPresent() && isIntact && log.segments.beginWith(finished.sources())) {
                 savedBytes = replace(finished.sources(), swap.get());
                 earliestHorizonMs = finished.earliestHorizonMs();
+                hasExpiredLeft = finished.hasLeftExpired();
             } else {
                 discardLater(finished);
             }

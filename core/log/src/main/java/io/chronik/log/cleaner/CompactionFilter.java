@@ -15,17 +15,25 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 ///
 /// - The newest record of each key is kept, unless its transaction was aborted.
 /// - A tombstone is kept until its delete horizon, which is set the first time it is compacted (KIP-534). It goes
-///   only if its key is mapped, and so together with all older values, which a repair may have brought back.
+///   only if its key is mapped and has no older value, which a repair may have brought back. Removing such a value
+///   sets the horizon anew, because a consumer may just have read it.
 /// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone.
 /// - The last batch of each producer and of each segment keeps its header even without records, so that sequence
 ///   numbers and offsets continue from it.
 final class CompactionFilter {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
+    /// Far enough from an overflow for the timestamps that are encoded relative to it.
+    private static final long LATEST_HORIZON_MS = Long.MAX_VALUE / 2;
+
     private final KeyOffsets newest;
+
+    /// By slot of [#newest], the keys of which this compaction has removed a value.
+    private final BitSet lostAValue = new BitSet();
+
     private final Map<Long, Long> lastOffsetOfProducer;
     private final long nowMs;
-    private final long deleteRetentionMs;
+    private final long horizonMs;
     private final TransactionSweep transactions;
     private long segmentLastOffset = -1;
     private long earliestHorizonMs = Long.MAX_VALUE;
@@ -40,7 +48,7 @@ final class CompactionFilter {
         this.transactions = transactions;
         this.lastOffsetOfProducer = lastOffsetOfProducer;
         this.nowMs = nowMs;
-        this.deleteRetentionMs = deleteRetentionMs;
+        this.horizonMs = nowMs + Math.min(deleteRetentionMs, LATEST_HORIZON_MS - nowMs);
     }
 
     /// Call before the batches of `source`.
@@ -54,7 +62,7 @@ final class CompactionFilter {
     }
 
     /// The records of a batch that survive, and what is needed to write them.
-    private record Kept(BitSet records, boolean tombstones, long maxTimestamp) {}
+    private record Kept(BitSet records, boolean tombstones, boolean needsHorizon, long maxTimestamp) {}
 
     /// Filters one batch. Returns `batch` itself if all of it survives, and an empty buffer if nothing does.
     ByteBuffer apply(ByteBuffer batch) throws IOException {
@@ -63,9 +71,7 @@ final class CompactionFilter {
         if (transactions.isAborted(batch)) return withoutRecords(batch);
         Kept kept = kept(batch, count);
         if (kept.records.isEmpty()) return withoutRecords(batch);
-        boolean setsHorizon = kept.tombstones && !BatchHeader.hasDeleteHorizon(batch, 0);
-        ByteBuffer left =
-                kept.records.cardinality() == count && !setsHorizon ? batch : rewritten(batch, kept, setsHorizon);
+        ByteBuffer left = kept.records.cardinality() == count && !kept.needsHorizon ? batch : rewritten(batch, kept);
         if (kept.tombstones) earliestHorizonMs = Math.min(earliestHorizonMs, BatchHeader.baseTimestamp(left, 0));
         return left;
     }
@@ -75,10 +81,10 @@ final class CompactionFilter {
         return earliestHorizonMs;
     }
 
-    private ByteBuffer rewritten(ByteBuffer batch, Kept kept, boolean setsHorizon) throws IOException {
-        long baseTimestamp = setsHorizon ? nowMs + deleteRetentionMs : BatchHeader.baseTimestamp(batch, 0);
+    private ByteBuffer rewritten(ByteBuffer batch, Kept kept) throws IOException {
+        long baseTimestamp = kept.needsHorizon ? horizonMs : BatchHeader.baseTimestamp(batch, 0);
         ByteBuffer rewritten = BatchRewrite.keeping(kept.records, batch, baseTimestamp);
-        if (setsHorizon) BatchHeader.setDeleteHorizon(rewritten, 0, baseTimestamp);
+        if (kept.needsHorizon) BatchHeader.setDeleteHorizon(rewritten, 0, baseTimestamp);
         BatchHeader.stamp(rewritten, 0, BatchHeader.isLogAppendTime(batch, 0), kept.maxTimestamp);
         return rewritten;
     }
@@ -88,12 +94,13 @@ final class CompactionFilter {
         if (BatchHeader.hasDeleteHorizon(batch, 0)) return hasExpired(batch) ? withoutRecords(batch) : batch;
         BitSet all = new BitSet();
         all.set(0, BatchHeader.recordCount(batch, 0));
-        return rewritten(batch, new Kept(all, false, BatchHeader.maxTimestamp(batch, 0)), true);
+        return rewritten(batch, new Kept(all, false, true, BatchHeader.maxTimestamp(batch, 0)));
     }
 
-    /// Whether `batch` has a delete horizon that has passed.
+    /// Whether `batch` has a delete horizon that has passed. A negative one has overflowed in an earlier release.
     boolean hasExpired(ByteBuffer batch) {
-        return BatchHeader.hasDeleteHorizon(batch, 0) && nowMs >= BatchHeader.baseTimestamp(batch, 0);
+        return BatchHeader.hasDeleteHorizon(batch, 0)
+                && Long.compareUnsigned(nowMs, BatchHeader.baseTimestamp(batch, 0)) >= 0;
     }
 
     private ByteBuffer withoutRecords(ByteBuffer batch) {
@@ -103,26 +110,34 @@ final class CompactionFilter {
     private Kept kept(ByteBuffer batch, int count) {
         BitSet records = new BitSet(count);
         boolean tombstones = false;
+        boolean needsHorizon = false;
         boolean logAppendTime = BatchHeader.isLogAppendTime(batch, 0);
         long maxTimestamp = logAppendTime ? BatchHeader.maxTimestamp(batch, 0) : RecordBatch.NO_TIMESTAMP;
         try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
             for (int i = 0; i < count; i++) {
                 cursor.next(newest::add);
-                if (!stays(cursor, batch)) continue;
+                if (!cursor.hasKey()) continue;
+                int slot = newest.find();
+                if (!stays(cursor, batch, slot)) {
+                    if (cursor.hasValue()) lostAValue.set(slot);
+                    continue;
+                }
                 records.set(i);
-                tombstones |= !cursor.hasValue();
+                if (!cursor.hasValue()) {
+                    tombstones = true;
+                    needsHorizon |= lostAValue.get(slot) || !BatchHeader.hasDeleteHorizon(batch, 0);
+                }
                 if (!logAppendTime) maxTimestamp = Math.max(maxTimestamp, cursor.timestamp());
             }
         }
-        return new Kept(records, tombstones, maxTimestamp);
+        return new Kept(records, tombstones, needsHorizon, maxTimestamp);
     }
 
-    private boolean stays(RecordCursor record, ByteBuffer batch) {
-        if (!record.hasKey()) return false;
+    private boolean stays(RecordCursor record, ByteBuffer batch, int slot) {
         long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
-        long newestOffset = newest.newest();
+        long newestOffset = newest.offsetIn(slot);
         if (newestOffset > offset) return false;
-        return record.hasValue() || newestOffset < offset || !hasExpired(batch);
+        return record.hasValue() || newestOffset < offset || lostAValue.get(slot) || !hasExpired(batch);
     }
 
     private boolean staysEmpty(ByteBuffer batch) {

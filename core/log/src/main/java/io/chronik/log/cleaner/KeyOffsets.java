@@ -43,7 +43,7 @@ final class KeyOffsets {
         return count + (long) keys <= limit;
     }
 
-    /// Feeds the next key, piece by piece, for the following call of [#put], [#skip] or [#newest].
+    /// Feeds the next key, piece by piece, for the following call of [#put], [#skip] or [#find].
     void add(ByteBuffer pieceOfKey) {
         digest.update(pieceOfKey);
     }
@@ -62,10 +62,15 @@ final class KeyOffsets {
         digest.reset();
     }
 
-    /// The newest offset of the key that was just fed, or -1 if it is unknown.
-    long newest() {
+    /// The slot of the key that was just fed. It is valid until the next [#put].
+    int find() {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest());
-        return offsets[slot(hash.getLong(0), hash.getLong(Long.BYTES))];
+        return slot(hash.getLong(0), hash.getLong(Long.BYTES));
+    }
+
+    /// The newest offset of the slot's key, or -1 if that key is unknown.
+    long offsetIn(int slot) {
+        return offsets[slot];
     }
 
     private int slot(long keyHigh, long keyLow) {

@@ -43,6 +43,7 @@ public final class SegmentCompaction implements Compaction {
     private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
     private boolean hasMappedDirty;
+    private boolean hasLeftExpired;
 
     /// Publishes the results from the background thread to the log's lane.
     private volatile boolean finished;
@@ -88,6 +89,11 @@ public final class SegmentCompaction implements Compaction {
     /// When the first tombstone in the compacted part expires. Until then, no compaction needs to look for them there.
     public long earliestHorizonMs() {
         return filter.earliestHorizonMs();
+    }
+
+    /// Whether there were more expired tombstones than one compaction can remove.
+    public boolean hasLeftExpired() {
+        return hasLeftExpired;
     }
 
     @Override
@@ -138,8 +144,10 @@ public final class SegmentCompaction implements Compaction {
         if (transactions.isAborted(batch)) return true;
         int count = BatchHeader.recordCount(batch, 0);
         if (BatchHeader.lastOffset(batch, 0) < firstDirtyOffset) {
+            if (!filter.hasExpired(batch)) return true;
             // They may take half of the map, so that the dirty part advances too.
-            if (filter.hasExpired(batch) && newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
+            if (newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
+            else hasLeftExpired = true;
             return true;
         }
         if (hasMappedDirty && !newest.hasRoomFor(count)) {

@@ -265,14 +265,31 @@ class CompactionTest {
         assertThat(tombstones()).isEqualTo(100);
 
         // When
-        for (int i = 0; i < 6; i++) {
+        putMany(900);
+        for (int i = 0; i < 5; i++) assertThat(compact(2000 + 2 * DAY_MS)).isPositive();
+
+        // Then
+        assertThat(compact(2000 + 2 * DAY_MS)).as("a further compaction").isNegative();
+        assertThat(tombstones()).isZero();
+        assertThat(table(log.view())).isEqualTo(expected);
+    }
+
+    @Test
+    void theLongestDeleteRetentionKeepsTombstonesForEver() throws IOException {
+        // Given
+        log = logs.open(SETTINGS.withCompaction(
+                new LogSettings.CompactionSettings(true, 0, Long.MAX_VALUE, 0.5, Long.MAX_VALUE)));
+        delete("deleted");
+
+        // When
+        for (int years = 0; years < 3; years++) {
             putMany(300);
-            assertThat(compact(2000 + 2 * DAY_MS)).isPositive();
+            assertThat(compact(2000 + years * 365 * DAY_MS)).isPositive();
         }
 
         // Then
-        assertThat(tombstones()).isZero();
-        assertThat(table(log.view())).isEqualTo(expected);
+        assertThat(tombstones()).isOne();
+        assertThat(times()).containsEntry("deleted", 1000L);
     }
 
     /// The timestamp of the newest record of each key.

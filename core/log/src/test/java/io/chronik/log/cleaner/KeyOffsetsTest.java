@@ -20,8 +20,9 @@ class KeyOffsetsTest {
         for (int key = 0; key < KEYS; key++) at(key).put(key);
         for (int key = 0; key < KEYS; key += 2) at(key).put(KEYS + key);
 
-        for (int key = 0; key < KEYS; key++) assertThat(at(key).newest()).isEqualTo(key % 2 == 0 ? KEYS + key : key);
-        assertThat(at(KEYS).newest()).isEqualTo(-1);
+        for (int key = 0; key < KEYS; key++)
+            assertThat(map.offsetIn(at(key).find())).isEqualTo(key % 2 == 0 ? KEYS + key : key);
+        assertThat(map.offsetIn(at(KEYS).find())).isEqualTo(-1);
         assertThat(map.hasRoomFor(0)).isTrue();
         assertThat(map.hasRoomFor(1)).isFalse();
     }
