@@ -6,6 +6,7 @@ import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.repair.SegmentRepair;
+import io.chronik.log.repair.WholeCopy;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class DamageRepair {
     private final SegmentedLog log;
     private final Optional<DamagedRange> unconfirmed;
     private boolean running;
+    private WholeCopy wholeCopy = WholeCopy.resumed();
 
     DamageRepair(SegmentedLog log, Optional<DamagedRange> unconfirmed) {
         this.log = log;
@@ -112,10 +114,19 @@ public final class DamageRepair {
     /// Whether the output can replace the segment.
     private boolean accept(SegmentRepair done, long nowMs) {
         if (!done.isFinished() || !log.segments.complete().contains(done.source())) return false;
-        if (!done.mayMixCompactions(nowMs)) return true;
+        if (isMismatched(done.ranges())) {
+            if (wholeCopy.accepts(done.suppliers(), log.id())) return true;
+        } else {
+            if (!done.mayMixCompactions(nowMs)) return true;
+            wholeCopy = WholeCopy.begun();
+        }
         declareMismatchedBelow(
                 Math.max(log.compaction().cleanEndOffset(), done.source().nextOffset()));
         return false;
+    }
+
+    private static boolean isMismatched(List<DamagedRange> ranges) {
+        return ranges.stream().anyMatch(range -> range.cause() == DamagedRange.Cause.MISMATCHED);
     }
 
     /// One replica may have dropped a tombstone or a marker while the other still has the records that it ends. A mix

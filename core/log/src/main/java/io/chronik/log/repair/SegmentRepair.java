@@ -18,9 +18,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,9 @@ public final class SegmentRepair implements AutoCloseable {
 
     /// By first offset, the ends of the ranges that are given up.
     private final Map<Long, Long> skipped = new HashMap<>();
+
+    /// Who has supplied the patches, as [#onSuppliedBy] was told.
+    private final Set<Integer> suppliers = new HashSet<>();
 
     public SegmentRepair(LogState log, int index, LogSettings settings) {
         this.log = log;
@@ -123,6 +128,15 @@ public final class SegmentRepair implements AutoCloseable {
         if (!found.starts().isEmpty())
             epochs.add(new Epochs(found, found.starts().getFirst().startOffset(), patch.toOffset()));
         doneOffset = Math.max(doneOffset, patch.toOffset());
+    }
+
+    /// @param supplier identifies the copy of the log that a patch is from
+    public void onSuppliedBy(int supplier) {
+        suppliers.add(supplier);
+    }
+
+    public Set<Integer> suppliers() {
+        return Set.copyOf(suppliers);
     }
 
     public DamagedRange rangeAt(long offset) {
@@ -211,7 +225,8 @@ public final class SegmentRepair implements AutoCloseable {
         return result != null;
     }
 
-    /// Whether the patches were compacted differently, and are old enough to have lost tombstones or markers.
+    /// Whether the patches were compacted differently, and are old enough to have lost tombstones or markers. A
+    /// record can be older than its timestamp says.
     public boolean mayMixCompactions(long nowMs) {
         Segment copy = Objects.requireNonNull(output).segment();
         return settings.compaction().enabled()
@@ -219,6 +234,7 @@ public final class SegmentRepair implements AutoCloseable {
                 && copy.sizeBytes() != source.sizeBytes()
                 && nowMs - Math.min(copy.bornMs(), source.bornMs())
                         >= settings.compaction().deleteRetentionMs()
+                                - settings.message().timestampAfterMaxMs()
                 && ranges.stream().allMatch(range -> range.cause() == DamagedRange.Cause.CORRUPT);
     }
 

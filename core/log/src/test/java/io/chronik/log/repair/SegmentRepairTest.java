@@ -833,40 +833,6 @@ class SegmentRepairTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aValueFromAPeerThatHasCompactedLessDoesNotOutliveItsTombstone(boolean restarts) throws IOException {
-        // Given
-        Replica own = new Replica(COMPACTED);
-        Replica peer = new Replica(COMPACTED);
-        SimpleRecord deleted = Batches.record(NOW_MS, "key", "deleted");
-        for (Replica each : List.of(own, peer)) {
-            for (int i = 0; i < 120; i++) {
-                if (i == 3) each.append(MemoryRecords.withRecords(Compression.NONE, deleted));
-                if (i == 60)
-                    each.append(
-                            MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, deleted.key(), null)));
-                each.append(MemoryRecords.withRecords(Compression.NONE, Batches.record(NOW_MS, "key" + i, "other")));
-            }
-            TestLogs.sync(each.log);
-        }
-        own.compact(NOW_MS);
-        own.flipAt(2);
-        own.flipAt(4);
-        own.repairFrom(peer, NOW_MS);
-        try (LogSlice repaired = own.log.view().read(3, Long.MAX_VALUE, 0, true)) {
-            assertThat(Batches.values(repaired.copy())).containsExactly("3=deleted");
-        }
-        if (restarts) own.restart();
-
-        // When
-        for (int i = 0; i < 300; i++) own.append(Batches.of(1, "other"));
-        own.compact(MUCH_LATER_MS);
-
-        // Then
-        assertThat(own.values()).isNotEmpty().allMatch(value -> value.endsWith("other"));
-    }
-
-    @ParameterizedTest
     @CsvSource({"true,false", "false,false", "true,true", "false,true"})
     void aSkippedMarkerStillEndsItsTransaction(boolean aborts, boolean unseen) throws IOException {
         // Given

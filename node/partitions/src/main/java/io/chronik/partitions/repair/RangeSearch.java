@@ -29,9 +29,12 @@ final class RangeSearch {
     /// A read needs a manifest, its pages, an index and a block.
     private static final int MAX_DOWNLOADS = 8;
 
+    private static final int STORE = -1;
+
     sealed interface Result {}
 
-    record Found(Patch patch, boolean transferred) implements Result {}
+    /// @param supplier a node, which may be this one, or [#STORE]
+    record Found(Patch patch, int supplier) implements Result {}
 
     /// No source that has responded has anything below `nextOffset`.
     record Missing(long nextOffset, Reason reason) implements Result {}
@@ -102,7 +105,7 @@ final class RangeSearch {
                 .handleAsync(
                         (copy, failure) -> failure == null ? onResponse(node, copy) : onSilence(node),
                         context.diskReaders())
-                .thenCompose(patch -> patch.isEmpty() ? askNext(nodes) : found(patch.get(), true));
+                .thenCompose(patch -> patch.isEmpty() ? askNext(nodes) : found(patch.get(), node));
     }
 
     /// Empty if the node runs a release that does not know the request.
@@ -201,7 +204,7 @@ final class RangeSearch {
                     false,
                     patch.batches());
             patch = Patch.of(fromOffset, end, sameness.proven(copy));
-            return patch.isEmpty() ? readAgain() : found(patch, true);
+            return patch.isEmpty() ? readAgain() : found(patch, STORE);
         } catch (NotLoaded loading) {
             if (mayWait)
                 return context.withinTimeout(loading.ready())
@@ -226,7 +229,7 @@ final class RangeSearch {
         try {
             if (mayUseOwn) {
                 Patch own = repair.readAgain(fromOffset, nextOffset);
-                if (!own.isEmpty() && own.fromOffset() == fromOffset) return found(own, false);
+                if (!own.isEmpty() && own.fromOffset() == fromOffset) return found(own, context.nodeId());
                 if (!own.isEmpty()) nextOffset = own.fromOffset();
             }
             return CompletableFuture.completedFuture(new Missing(nextOffset, reason));
@@ -235,7 +238,7 @@ final class RangeSearch {
         }
     }
 
-    private static CompletableFuture<Result> found(Patch patch, boolean transferred) {
-        return CompletableFuture.completedFuture(new Found(patch, transferred));
+    private static CompletableFuture<Result> found(Patch patch, int supplier) {
+        return CompletableFuture.completedFuture(new Found(patch, supplier));
     }
 }

@@ -132,8 +132,10 @@ final class RepairRound {
     private long apply(SegmentRepair repair, DamagedRange range, long offset, RangeSearch.Result result)
             throws IOException {
         return switch (result) {
-            case RangeSearch.Found(Patch patch, boolean transferred) -> {
-                if (transferred) transferredBytes.addAndGet(patch.batches().remaining());
+            case RangeSearch.Found(Patch patch, int supplier) -> {
+                if (supplier != context.nodeId())
+                    transferredBytes.addAndGet(patch.batches().remaining());
+                repair.onSuppliedBy(supplier);
                 repair.add(patch);
                 yield patch.toOffset();
             }
