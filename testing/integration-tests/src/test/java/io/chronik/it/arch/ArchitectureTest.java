@@ -125,6 +125,7 @@ class ArchitectureTest {
         for (String module : List.of("groups", "links", "queues", "telemetry")) {
             mayUse(module, theNodeAnd("admin"));
         }
+        // The registry's client in admin has the messages of schemas.protocol in its signatures.
         mayUse("tiers", theNodeAnd("admin", "objectstore", "schemas.protocol"));
         mayUse("console", theNodeAnd("admin", "schemas"));
         for (String service : List.of("registry", "search", "sql")) {
