@@ -282,7 +282,7 @@ class CompactionTest {
         delete("deleted");
 
         // When
-        for (int years = 0; years < 3; years++) {
+        for (long years = 0; years < 3; years++) {
             putMany(300);
             assertThat(compact(2000 + years * 365 * DAY_MS)).isPositive();
         }
