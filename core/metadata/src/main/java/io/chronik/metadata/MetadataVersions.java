@@ -44,9 +44,11 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// replicas lack. Also cuts and merged objects in backups, more notations of due times, what links
     /// remember, and the topics that await their groups.
     public static final short FAULT_TOLERANCE = 8;
+    /// Compaction that waits for all replicas. An older node would remove tombstones and markers that they need.
+    public static final short LONG_ABSENCES = 9;
 
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, FAULT_TOLERANCE), MetadataVersions::requiredBy);
+            new MetadataVersions(new Supported(FIRST, LONG_ABSENCES), MetadataVersions::requiredBy);
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
@@ -113,6 +115,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case TIERS -> "tiered storage and backup to an object store";
                     case FAULT_TOLERANCE ->
                         "eligible leader replicas, consistent backup points, and encrypted link credentials";
+                    case LONG_ABSENCES -> "compaction that waits for all replicas";
                     default -> null;
                 });
     }
