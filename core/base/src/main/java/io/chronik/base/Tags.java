@@ -49,6 +49,7 @@ public final class Tags {
     public static final int PEER_LINK_KEY = 30_190;
     public static final int PEER_ICEBERG = 30_201;
     public static final int PEER_ICEBERG_WRITE = 30_202;
+    public static final int PEER_LIVE_KEYS = 30_243;
 
     // Requests to the controller, in the same way.
     public static final int DECIDE_LINK = 30_051;
@@ -76,6 +77,9 @@ public final class Tags {
     public static final int NODE_CONDITION = 30_142;
     public static final int SHARE_PEEK = 30_160;
     public static final int COMMIT_TIME = 30_171;
+    public static final int SETTLED_OFFSET = 30_240;
+    public static final int COMPACTION_LEVEL = 30_241;
+    public static final int PURGE_LIMIT = 30_242;
 
     private Tags() {}
 }

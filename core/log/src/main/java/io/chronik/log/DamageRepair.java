@@ -20,11 +20,12 @@ public final class DamageRepair {
     private final SegmentedLog log;
     private final Optional<DamagedRange> unconfirmed;
     private boolean running;
-    private WholeCopy wholeCopy = WholeCopy.resumed();
+    private WholeCopy wholeCopy;
 
     DamageRepair(SegmentedLog log, Optional<DamagedRange> unconfirmed) {
         this.log = log;
         this.unconfirmed = unconfirmed;
+        this.wholeCopy = WholeCopy.resumed(log.compaction().state().level());
     }
 
     boolean isRunning() {
@@ -67,7 +68,7 @@ public final class DamageRepair {
         if (log.isBroken() || !log.context.damage().takeCheckpointCheck()) return;
         log.context.attempt("could not rewrite a damaged checkpoint", () -> {
             OffsetCheckpoints.of(log.context.files())
-                    .heal(log.start(), log.compaction().cleanEndOffset());
+                    .heal(log.start(), log.compaction().state());
             log.context.directory().healMetadata();
         });
         if (!log.checkpoints.verify()) log.requestCheckpoint();
@@ -86,7 +87,8 @@ public final class DamageRepair {
         running = true;
         log.checkpoints.onStale(); // So that the damage is still known after a restart.
         LogState view = log.view();
-        return Optional.of(new SegmentRepair(view, view.indexOf(range.segmentBaseOffset()), log.settings()));
+        int index = view.indexOf(range.segmentBaseOffset());
+        return Optional.of(new SegmentRepair(view, index, log.settings(), wholeCopy.preferredSource()));
     }
 
     /// Ends the repair, and replaces its segment if it was finished and still applies. Returns whether it did.
@@ -114,19 +116,16 @@ public final class DamageRepair {
     /// Whether the output can replace the segment.
     private boolean accept(SegmentRepair done, long nowMs) {
         if (!done.isFinished() || !log.segments.complete().contains(done.source())) return false;
-        if (isMismatched(done.ranges())) {
-            if (wholeCopy.accepts(done.suppliers(), log.id())) return true;
+        if (done.isPartOfWholeCopy()) {
+            WholeCopy.Verdict verdict = wholeCopy.add(done, nowMs);
+            if (verdict != WholeCopy.Verdict.RESTART) return verdict == WholeCopy.Verdict.FITS;
         } else {
-            if (!done.mayMixCompactions(nowMs)) return true;
+            if (!done.mayMixCompactions(log.compaction().state().level())) return true;
             wholeCopy = WholeCopy.begun();
         }
         declareMismatchedBelow(
                 Math.max(log.compaction().cleanEndOffset(), done.source().nextOffset()));
         return false;
-    }
-
-    private static boolean isMismatched(List<DamagedRange> ranges) {
-        return ranges.stream().anyMatch(range -> range.cause() == DamagedRange.Cause.MISMATCHED);
     }
 
     /// One replica may have dropped a tombstone or a marker while the other still has the records that it ends. A mix
@@ -155,7 +154,7 @@ public final class DamageRepair {
         Optional<DamagedRange> missed = context.damage().of(done.source()).stream()
                 .filter(context.damage()::isMissed)
                 .findFirst();
-        CompactionSwap swap = done.swap(log.compaction().cleanEndOffset());
+        CompactionSwap swap = done.swap(log.compaction().state());
         log.beforeSwap();
         // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
         if (missed.isPresent() || !done.left().isEmpty() || done.skips(0, Long.MAX_VALUE))
@@ -165,6 +164,7 @@ public final class DamageRepair {
                 && done.left().isEmpty()
                 && swap.sizeBytes() == done.source().sizeBytes();
         List<Path> old = log.segments.replace(sources, swap);
+        log.compaction().onRepaired(swap.cleaner());
         if (staysActive) log.segments.unroll();
         context.damage().onRewritten(done.source().baseOffset(), done.left());
         log.extent.onRepaired(done);

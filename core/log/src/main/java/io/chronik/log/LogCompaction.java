@@ -1,11 +1,16 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.checkpoint.CleanerState;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.CompactionPolicy;
 import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
+import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,22 +34,37 @@ public final class LogCompaction {
     private @Nullable SegmentCompaction running;
     private volatile boolean discarding;
 
-    /// The log has been compacted below this offset.
-    private long cleanEndOffset;
-
-    /// No tombstone below [#cleanEndOffset] expires earlier. If that is wrong, it stays for one more compaction.
-    private long earliestHorizonMs = Long.MIN_VALUE;
+    private CleanerState state;
+    private PurgeLimit limit = PurgeLimit.UNLIMITED;
 
     /// The last compaction could not remove all expired tombstones, so the next is due at once.
     private boolean hasExpiredLeft;
 
-    LogCompaction(SegmentedLog log, long cleanEndOffset) {
+    LogCompaction(SegmentedLog log, CleanerState state) {
         this.log = log;
-        this.cleanEndOffset = cleanEndOffset;
+        this.state = state;
+    }
+
+    CleanerState state() {
+        return state;
     }
 
     long cleanEndOffset() {
-        return cleanEndOffset;
+        return Math.min(state.cleanEndOffset(), log.extent.end());
+    }
+
+    /// Whether the topic's `cleanup.policy` includes `compact`.
+    public boolean isEnabled() {
+        return log.settings().compaction().enabled();
+    }
+
+    public long deleteRetentionMs() {
+        return log.settings().compaction().deleteRetentionMs();
+    }
+
+    /// Applies to the compactions that are prepared from now on.
+    public void setLimit(PurgeLimit next) {
+        limit = next;
     }
 
     /// Whether a compaction has output files.
@@ -68,7 +88,7 @@ public final class LogCompaction {
         if (due.isEmpty()) return Optional.empty();
         int maxKeys = log.context.services().options().compactionKeys();
         running = new SegmentCompaction(
-                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys, earliestHorizonMs);
+                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys, state);
         return Optional.of(running);
     }
 
@@ -82,20 +102,28 @@ public final class LogCompaction {
         return new CompactionPolicy(
                 log.settings(),
                 Math.min(limitOffset, log.synced.endOffset()),
-                Math.max(cleanEndOffset, log.view().startOffset()),
+                Math.max(state.firstDirtyOffset(), log.view().startOffset()),
+                limit,
                 nowMs);
     }
 
     /// The segments to compact now, if any.
     private List<Segment> due(CompactionPolicy policy) {
-        if (!policy.settings().compaction().enabled()
-                || isBusy()
-                || !log.context.damage().ranges().isEmpty()) return List.of();
+        if (!isEnabled() || isBusy() || !log.context.damage().ranges().isEmpty()) return List.of();
+        // The leader waits for this replica, or a repair has put records back that were compacted away.
+        long wantedOffset = Math.max(limit.wantedEndOffset(), state.cleanEndOffset());
+        boolean isAwaited = state.level().dedupedEndOffset() < wantedOffset && wantedOffset <= policy.highWatermark();
+        if (isAwaited && log.segments.sealedEndOffset(log.extent.end()) < wantedOffset) log.roll();
         log.segments.rollWhenOld(policy.settings(), policy.nowMs());
         List<Segment> cleanable = policy.cleanable(log.segments.complete());
-        boolean goesOn =
-                hasExpiredLeft && !cleanable.isEmpty() && cleanable.getLast().nextOffset() >= cleanEndOffset;
-        return goesOn || policy.isDue(cleanable) ? cleanable : List.of();
+        if (cleanable.isEmpty() || cleanable.getLast().nextOffset() < policy.firstDirtyOffset()) return List.of();
+        boolean hasDirty = cleanable.getLast().nextOffset() > policy.firstDirtyOffset();
+        if ((isAwaited && hasDirty) || policy.isDue(cleanable)) return cleanable;
+        if (!hasExpiredLeft && !policy.isPurgeDue(state.firstExpiry())) return List.of();
+        // Without the dirty segments, whose tombstones would make one such compaction follow the other.
+        return cleanable.stream()
+                .filter(segment -> segment.baseOffset() < policy.firstDirtyOffset())
+                .toList();
     }
 
     /// Replaces the source segments with the output of `done`, which has run. Changes nothing if it or the log has
@@ -104,13 +132,12 @@ public final class LogCompaction {
         Invariant.check(done == running, "not the compaction that was prepared");
         SegmentCompaction finished = (SegmentCompaction) done;
         running = null;
-        Optional<CompactionSwap> swap = finished.result();
+        Optional<CompactionSwap> swap = finished.result(state);
         boolean isIntact = !log.isBroken() && !log.view().damaged();
         long savedBytes = 0;
         try {
             if (swap.isPresent() && isIntact && log.segments.beginWith(finished.sources())) {
                 savedBytes = replace(finished.sources(), swap.get());
-                earliestHorizonMs = finished.earliestHorizonMs();
                 hasExpiredLeft = finished.hasLeftExpired();
             } else {
                 discardLater(finished);
@@ -134,7 +161,7 @@ public final class LogCompaction {
         Optional<LogCheckpoint> confirmation = log.confirmation();
         log.beforeSwap();
         List<Path> old = log.segments.replace(sources, swap);
-        cleanEndOffset = swap.cleanEndOffset();
+        state = swap.cleaner();
         log.publish();
         // Writes a checkpoint with the new segments before it deletes the swap file.
         long durableEnd = confirmation.isPresent() ? log.extent.end() : swap.sourcesEndOffset();
@@ -149,17 +176,57 @@ public final class LogCompaction {
                 .addKeyValue("partition", log.id())
                 .addKeyValue("segments", sources.size())
                 .addKeyValue("savedBytes", saved)
-                .addKeyValue("cleanEndOffset", cleanEndOffset)
+                .addKeyValue("cleanEndOffset", state.cleanEndOffset())
                 .log("log compacted");
         return saved;
     }
 
-    void onTruncated(long endOffset) {
-        cleanEndOffset = Math.min(cleanEndOffset, endOffset);
+    /// Whether this log can go on with the batches of a replica at the level `source`. If not, it may have records
+    /// whose tombstones or markers it will never get, and must be copied afresh.
+    public boolean canContinueFrom(CompactionLevel source) {
+        CompactionLevel own = state.level();
+        long safeOffset = Math.max(log.extent.end(), own.dedupedEndOffset());
+        return source.purgedEndOffset() <= safeOffset || source.equals(own) || hasNothing();
     }
 
-    /// The log is empty and starts at `offset`.
-    void restartAt(long offset) {
-        cleanEndOffset = offset;
+    private boolean hasNothing() {
+        return log.extent.start() == log.extent.end() && !log.producers.hasOpenTransaction();
+    }
+
+    /// Call it before batches from a replica at the level `source` are appended.
+    void beforeCopying(CompactionLevel source) {
+        long endOffset = log.extent.end();
+        CompactionLevel own = state.level();
+        if (!source.reachesBeyond(endOffset) && !own.reachesBeyond(endOffset)) return;
+        boolean begins = hasNothing() && source.reachesBeyond(endOffset);
+        CompactionLevel next = begins ? source : own.mixedWith(source.from(endOffset));
+        if (!next.equals(own)) store(state.withCopied(next));
+    }
+
+    /// Call it before the offsets from `endOffset` on can get other records than the compacted ones.
+    void forgetFrom(long endOffset) {
+        if (state.cleanEndOffset() > endOffset || state.level().reachesBeyond(endOffset)) store(state.below(endOffset));
+    }
+
+    /// The log has got older records again, which may not be compacted.
+    void onPrepended(long startOffset) {
+        CompactionLevel level = state.level().mixedWith(new CompactionLevel(0, startOffset));
+        if (!level.equals(state.level())) store(state.withCopied(level));
+    }
+
+    /// A repair's swap has stored `next`.
+    void onRepaired(CleanerState next) {
+        state = next;
+    }
+
+    private void store(CleanerState next) {
+        try {
+            OffsetCheckpoints.of(log.context.files()).writeCleaner(next);
+            log.context.directory().sync();
+        } catch (IOException e) {
+            log.context.services().reportFsyncFailure(e);
+            throw LogFailure.of("cleaner state of " + log.id() + " not written", e);
+        }
+        state = next;
     }
 }

@@ -149,7 +149,7 @@ public final class LogTiering {
         } catch (IOException e) {
             throw log.broken("adding restored records to " + log.id(), e);
         }
-        log.compaction().onTruncated(startOffset);
+        log.compaction().onPrepended(startOffset);
         log.producers.admitFormer();
         log.publish();
         log.requestCheckpoint();

@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
@@ -64,7 +65,14 @@ public interface PartitionLog extends AutoCloseable {
     /// offset, or above it where compaction has left a gap. An empty log also accepts the batch that contains its
     /// start offset. Appends all of `records` or nothing. Throws `LogFailure` if the write fails; none of the
     /// records is then visible, now or later.
-    FollowerAppend appendAsFollower(MemoryRecords records, long nowMs);
+    ///
+    /// `source` is the leader's level; see [LogCompaction#canContinueFrom].
+    FollowerAppend appendAsFollower(MemoryRecords records, CompactionLevel source, long nowMs);
+
+    /// The same from a leader that has not compacted these batches.
+    default FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {
+        return appendAsFollower(records, CompactionLevel.NONE, nowMs);
+    }
 
     /// Removes everything at or above `endOffset`, including the whole batch that contains it. Used by a follower
     /// whose log has diverged. Durable when it returns.
@@ -90,6 +98,7 @@ public interface PartitionLog extends AutoCloseable {
     void advanceStartOffset(long startOffset);
 
     /// Starts a leader epoch at the end offset (KIP-101). The epoch is stored with its first append at the latest.
+    /// Throws `LogFailure` if the log was being copied, and cannot store that it ends here.
     void beginEpoch(int leaderEpoch);
 
     /// The data that the `DiskSyncer` must make durable now. Any thread.

@@ -11,6 +11,7 @@ import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
@@ -104,7 +105,7 @@ final class SegmentedLog implements PartitionLog {
                 context.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
         this.retention = new LogRetention(this);
-        this.compaction = new LogCompaction(this, recovered.cleanEndOffset());
+        this.compaction = new LogCompaction(this, recovered.cleaner());
         this.repair = new DamageRepair(this, recovered.unconfirmed());
         this.mirror = new LogMirror(this);
         this.tiering = new LogTiering(this, recovered.missedEndOffset());
@@ -183,6 +184,7 @@ final class SegmentedLog implements PartitionLog {
                 context.damage().rewriteCount(),
                 segments.sealedEndOffset(extent.end()),
                 compaction.cleanEndOffset(),
+                compaction.state().level(),
                 writtenBytes,
                 timeOrder);
     }
@@ -251,7 +253,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {
+    public FollowerAppend appendAsFollower(MemoryRecords records, CompactionLevel source, long nowMs) {
         checkWritable();
         extent.forgetEmptyEpoch();
         ByteBuffer batches = records.buffer();
@@ -263,7 +265,11 @@ final class SegmentedLog implements PartitionLog {
         if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         long firstToRead = extent.start();
         if (inside) restartAt(expected);
-        if (batches.hasRemaining()) write(batches, null, nowMs);
+        if (batches.hasRemaining()) {
+            Invariant.check(compaction.canContinueFrom(source), "a follower would miss tombstones or markers");
+            compaction.beforeCopying(source);
+            write(batches, null, nowMs);
+        }
         if (inside) advanceStartOffset(firstToRead);
         return new FollowerAppend.Appended(extent.end());
     }
@@ -315,6 +321,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void beginEpoch(int leaderEpoch) {
+        compaction.forgetFrom(extent.end());
         producers.forgetAdmitted();
         extent.beginEpoch(leaderEpoch);
         publish();
@@ -445,6 +452,7 @@ final class SegmentedLog implements PartitionLog {
                 .addKeyValue("fromOffset", newEndOffset)
                 .addKeyValue("endOffset", extent.end())
                 .log("log truncated");
+        compaction.forgetFrom(newEndOffset);
         try {
             if (newEndOffset < extent.start()) tiering.startSnapshot().delete();
             beforeTruncation();
@@ -467,7 +475,7 @@ final class SegmentedLog implements PartitionLog {
         isEndConfirmed = false;
         context.damage().forgetFrom(extent.end());
         synced.onTruncated(extent.end());
-        compaction.onTruncated(extent.end());
+        compaction.forgetFrom(extent.end());
         producers.onTruncated(extent.end(), headers(), lastAppendMs);
         mirror.closeDeletedTransactions();
         repair.forgetMissedProducers();
@@ -497,7 +505,6 @@ final class SegmentedLog implements PartitionLog {
         endsAfterGap = false;
         isEndConfirmed = false;
         synced.restartAt(offset);
-        compaction.restartAt(offset);
         producers.clear();
         publish();
         context.damage().forgetFrom(0);

@@ -1,6 +1,8 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -12,8 +14,22 @@ public sealed interface FetchResult {
 
     /// Complete batches from the fetch offset on, possibly none. The buffer is valid only during the call that
     /// delivers it.
-    record Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart)
-            implements FetchResult {}
+    ///
+    /// @param leaderLevel of the log that the batches were read from
+    /// @param purgeLimit the response to a [FetchPoint#settledOffset()]
+    record Records(
+            long fetchId,
+            MemoryRecords records,
+            long leaderHighWatermark,
+            LogStart leaderStart,
+            CompactionLevel leaderLevel,
+            Optional<PurgeLimit> purgeLimit)
+            implements FetchResult {
+        /// From a log that is not compacted.
+        public Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart) {
+            this(fetchId, records, leaderHighWatermark, leaderStart, CompactionLevel.NONE, Optional.empty());
+        }
+    }
 
     /// The follower's log has diverged. `epoch` is the leader's largest epoch that is not above the follower's last
     /// one, and it ends at `endOffset` (KIP-595).

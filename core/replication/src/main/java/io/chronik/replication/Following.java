@@ -1,6 +1,7 @@
 package io.chronik.replication;
 
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
 /// - It truncates where its leader epochs diverge from the leader's (KIP-595), not at its high watermark. It
 ///   truncates below the high watermark only if there was an unclean election since that was learned. Otherwise it
 ///   keeps its data, and asks again until one of the two logs is repaired or the leader changes.
+/// - It appends nothing from a leader that has removed tombstones or markers which it needs, and so stays out of the
+///   ISR until it is copied afresh.
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
@@ -52,6 +55,14 @@ final class Following implements ReplicaRole {
     /// A committed log end whose leader epoch the leader no longer knows, or -1.
     private long uncheckedEndOffset = -1;
 
+    /// Each fetch has it until the leader has responded.
+    private long settledOffset = FetchPoint.NO_REPORT;
+
+    private boolean isReportSent;
+    private long reportedMs = Long.MIN_VALUE / 2;
+    /// Until the leader says more, only what is overdue may be purged.
+    private PurgeLimit purgeLimit = new PurgeLimit(0, Long.MAX_VALUE, 0);
+
     Following(ReplicaState replica, long maxLagMs) {
         this.replica = replica;
         this.leaderStart = new LeaderStart(replica, maxLagMs);
@@ -75,6 +86,18 @@ final class Following implements ReplicaRole {
     /// Replaces a waiting fetch with one that has this log's start offset, and is answered with the leader's.
     void exchangeStarts() {
         if (state == State.FETCHING) fetch(replica.log.view(), -1);
+    }
+
+    /// Tells the leader how far this log is compacted, unless that was done in the last `pauseMs`.
+    void reportSettled(long offset, long pauseMs, long wallMs) {
+        if (Math.abs(wallMs - reportedMs) < pauseMs) return;
+        reportedMs = wallMs;
+        settledOffset = offset;
+        exchangeStarts();
+    }
+
+    PurgeLimit purgeLimit() {
+        return purgeLimit;
     }
 
     private void become(State next) {
@@ -112,13 +135,14 @@ final class Following implements ReplicaRole {
     }
 
     private void fetch(LogView log) {
-        fetch(log, replica.highWatermark());
+        fetch(log, settledOffset == FetchPoint.NO_REPORT ? replica.highWatermark() : -1);
     }
 
     private void fetch(LogView log, long knownHighWatermark) {
         Assignment assignment = replica.assignment();
         state = State.FETCHING;
         pendingFetchId = replica.nextFetchId();
+        isReportSent = settledOffset != FetchPoint.NO_REPORT;
         replica.peers.fetchNext(
                 replica.partition,
                 new FetchPoint(
@@ -128,7 +152,8 @@ final class Following implements ReplicaRole {
                         log.endOffset(),
                         log.endOffset() == uncheckedEndOffset ? -1 : lastFetchedEpoch(log),
                         log.startOffset(),
-                        knownHighWatermark));
+                        knownHighWatermark,
+                        settledOffset));
     }
 
     /// The leader epoch of the last record, or -1 if there is none. The log's latest epoch may have no records.
@@ -184,8 +209,15 @@ final class Following implements ReplicaRole {
         disputedEnd = Optional.empty();
         // Before the append, which fails on the full disk that retention must free.
         leaderStart.onReported(fetched.leaderStart());
+        if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
+        purgeLimit = fetched.purgeLimit().orElse(purgeLimit);
         restartIfLeaderStartsAtEnd(fetched);
-        switch (replica.log.appendAsFollower(fetched.records(), replica.wallClock.nowMs())) {
+        if (!replica.log.compaction().canContinueFrom(fetched.leaderLevel())) {
+            replica.onDeadEnd(DeadEnd.MISSED_TOMBSTONES);
+            fetchLater(RETRY_APPEND_MS);
+            return;
+        }
+        switch (replica.log.appendAsFollower(fetched.records(), fetched.leaderLevel(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
                 leaderHighWatermark = fetched.leaderHighWatermark();
                 syncThenFetch();
@@ -234,7 +266,7 @@ final class Following implements ReplicaRole {
             uncheckedEndOffset = ownEnd;
             syncThenFetch();
         } else {
-            if (leaderStart.dispute().isPresent()) replica.requestQuarantine();
+            if (leaderStart.dispute().isPresent()) replica.onDeadEnd(DeadEnd.BELOW_LEADERS_START);
             later(RETRY_FETCH_MS, () -> fetch(replica.log.view()));
         }
     }

@@ -5,6 +5,7 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
@@ -63,7 +64,7 @@ final class Leading implements ReplicaRole {
         this.maxLagMs = maxLagMs;
         this.electedEnd = replica.log.view().endOffset();
         this.progress = new ReplicaProgress(
-                replica.self, assignment.isr(), required(), replica.highWatermark(), electedEnd, replica.lane.nowMs());
+                replica.self, assignment.isr(), required(), replica.highWatermark(), replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         progress.setHasElr(assignment.hasElr());
         this.proposer = new IsrProposer(progress);
@@ -320,6 +321,8 @@ final class Leading implements ReplicaRole {
                 replica.lane.nowMs());
         long lowest = lowWatermark();
         progress.keepsFrom(position.replica(), position.logStartOffset());
+        if (position.settledOffset() != FetchPoint.NO_REPORT)
+            progress.onSettled(position.replica(), position.settledOffset());
         confirmStart();
         if (moved) onProgress();
         else if (lowWatermark() > lowest) replica.notifyListeners();
@@ -391,6 +394,15 @@ final class Leading implements ReplicaRole {
     boolean allFollowersStartAt(long offset) {
         return replica.assignment().replicas().stream()
                 .allMatch(node -> node == replica.self || progress.startsAt(node, offset));
+    }
+
+    /// `settledOffset` is the leader's own.
+    PurgeLimit purgeLimit(long settledOffset) {
+        List<Integer> replicas = replica.assignment().replicas();
+        return new PurgeLimit(
+                Math.min(settledOffset, progress.settledOffset(replicas)),
+                progress.fetchedOffset(replicas, maxLagMs, replica.lane.nowMs()),
+                0);
     }
 
     long lowWatermark() {

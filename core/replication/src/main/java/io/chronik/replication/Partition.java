@@ -5,7 +5,6 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
-import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
@@ -53,6 +52,7 @@ public final class Partition {
     private static final long RETRY_LEADING_MS = 1_000;
 
     private final ReplicaState replica;
+    private final ReplicaCompaction compaction;
     private volatile @Nullable TieringProposal tiering;
     private final long maxLagMs;
     private int minInSyncReplicas;
@@ -71,6 +71,7 @@ public final class Partition {
             long maxLagMs,
             long highWatermark) {
         this.replica = new ReplicaState(this, id, self, lane, wallClock, log, syncer, peers, highWatermark);
+        this.compaction = new ReplicaCompaction(replica);
         this.maxLagMs = maxLagMs;
         this.minInSyncReplicas = minInSyncReplicas;
     }
@@ -561,35 +562,8 @@ public final class Partition {
         if (!replica.isClosed()) replica.log.forgetIdleProducers(replica.wallClock.retentionNowMs() - idleMs);
     }
 
-    /// Prepares a compaction if one is due. The caller runs it on a background thread and passes it to
-    /// [#completeCompaction].
-    public Optional<Compaction> prepareCompaction() {
-        return prepareCompaction(Long.MAX_VALUE);
-    }
-
-    /// The same, but leaves the records from `keptOffset` on alone.
-    public Optional<Compaction> prepareCompaction(long keptOffset) {
-        // A compaction sets the time at which tombstones expire.
-        return replica.isClosed() || replica.wallClock.isInDoubt()
-                ? Optional.empty()
-                : replica.log
-                        .compaction()
-                        .prepare(replica.highWatermark(), keptOffset, replica.wallClock.retentionNowMs());
-    }
-
-    /// See [LogCompaction#dueEndOffset].
-    public long compactionEndOffset() {
-        return replica.isClosed() || replica.wallClock.isInDoubt()
-                ? 0
-                : replica.log.compaction().dueEndOffset(replica.highWatermark(), replica.wallClock.retentionNowMs());
-    }
-
-    /// Applies a finished compaction, and returns the bytes saved.
-    public long completeCompaction(Compaction compaction) {
-        if (replica.isClosed()) return 0;
-        long savedBytes = replica.log.compaction().complete(compaction);
-        replica.publish();
-        return savedBytes;
+    public ReplicaCompaction compaction() {
+        return compaction;
     }
 
     // ---- Repair ----
@@ -604,9 +578,9 @@ public final class Partition {
         return replica.log.isBroken();
     }
 
-    /// Whether this follower can continue only with an empty log, and may not delete its records. Any thread.
-    public boolean needsQuarantine() {
-        return replica.needsQuarantine();
+    /// Why this follower can continue only with an empty log. It does not delete its records itself. Any thread.
+    public Optional<DeadEnd> deadEnd() {
+        return replica.deadEnd();
     }
 
     /// Heals the checkpoints, and returns the damage that needs a copy. Empty if the replica is closed.

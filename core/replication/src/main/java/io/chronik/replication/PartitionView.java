@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
@@ -69,6 +70,13 @@ public record PartitionView(
     /// would look like a truncation. At the end of the log, the next record will have the current epoch.
     public int epochAt(long offset) {
         return log.seenFrom(offset) > offset ? -1 : whole().epochAt(offset).orElse(leaderEpoch());
+    }
+
+    /// The level of the batches that have been read from `log`. A read goes on in a newer state of the log if a
+    /// compaction has replaced its file.
+    public CompactionLevel levelAfterRead() {
+        CompactionLevel now = log.current().compactionLevel();
+        return now.equals(log.compactionLevel()) ? now : now.mixedWith(log.compactionLevel());
     }
 
     public long lastStableOffset() {

@@ -19,18 +19,19 @@ import java.util.TreeSet;
 ///   leader replicas, which the controller may elect too.
 /// - A follower's offset is 0 until it has fetched in this epoch. It returns to 0 when the follower restarts or may
 ///   have been removed as a replica, because it may then have lost its data.
-/// - A follower may join the ISR only when it has everything below both the high watermark and the start of this
-///   leader epoch. The second condition matters because a new leader's high watermark can be stale.
+/// - A follower may join the ISR only when it has everything below the high watermark, and all that the leader had at
+///   one of its recent fetches. The second condition matters because the high watermark can be stale or stand still.
 /// - A follower leaves the desired ISR when it has not caught up for `replica.lag.time.max.ms`. It counts as caught
 ///   up at a fetch if that fetch, or the next one, reaches the leader's end offset of that moment.
 final class ReplicaProgress {
     private static final long NEVER = Long.MIN_VALUE / 2;
     private static final long UNKNOWN_EPOCH = -1;
+    /// A follower that has fetched in vain for this many times `replica.lag.time.max.ms` counts as absent.
+    private static final int STUCK_FACTOR = 30;
 
     private final int self;
 
-    /// The leader's log end offset when this epoch started.
-    private final long epochStartOffset;
+    private final long epochStartMs;
 
     private final Map<Integer, Follower> followers = new TreeMap<>();
 
@@ -57,6 +58,16 @@ final class ReplicaProgress {
 
         /// The last time at which the follower had the leader's whole log.
         private long caughtUpMs;
+        /// The last fetch at which it had got further, or had everything.
+        private long advancedMs = NEVER;
+
+        private long settledOffset;
+        /// Outside the ISR: the leader's log end offset at `goalMs`, which it has yet to reach, or -1.
+        private long goalOffset = -1;
+
+        private long goalMs;
+        /// The `goalMs` of the last goal that it has reached.
+        private long reachedMs = NEVER;
 
         Follower(long caughtUpMs) {
             this.caughtUpMs = caughtUpMs;
@@ -68,17 +79,33 @@ final class ReplicaProgress {
             startOffset = 0;
             fetchedMs = NEVER;
             leaderEnd = Long.MAX_VALUE;
+            settledOffset = 0;
+            forgetGoals();
+        }
+
+        void forgetGoals() {
+            goalOffset = -1;
+            reachedMs = NEVER;
+        }
+
+        /// A goal stays until it is reached, because under load no fetch finds the follower at the leader's end.
+        void pursue(long leaderEndOffset, long nowMs) {
+            if (goalOffset >= 0 && durableEnd < goalOffset) return;
+            if (goalOffset >= 0) reachedMs = goalMs;
+            if (durableEnd >= leaderEndOffset) reachedMs = nowMs;
+            goalOffset = leaderEndOffset;
+            goalMs = nowMs;
         }
     }
 
     /// `highWatermark` is the replica's value at its election. The members of `isr` are considered caught up at
     /// `nowMs`, but their offsets are unknown.
-    ReplicaProgress(int self, List<Integer> isr, int minInSync, long highWatermark, long epochStartOffset, long nowMs) {
+    ReplicaProgress(int self, List<Integer> isr, int minInSync, long highWatermark, long nowMs) {
         this.self = self;
         this.isr = List.copyOf(isr);
         this.minInSync = minInSync;
         this.highWatermark = highWatermark;
-        this.epochStartOffset = epochStartOffset;
+        this.epochStartMs = nowMs;
         for (int replica : isr) if (replica != self) followers.put(replica, new Follower(nowMs));
     }
 
@@ -107,7 +134,10 @@ final class ReplicaProgress {
         if (endOffset >= leaderEnd) follower.caughtUpMs = nowMs;
         else if (endOffset >= follower.leaderEnd)
             follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
+        if (endOffset > follower.durableEnd || endOffset >= leaderEnd || follower.fetchedMs == NEVER)
+            follower.advancedMs = nowMs;
         follower.durableEnd = Math.max(follower.durableEnd, endOffset);
+        if (!isr.contains(replica)) follower.pursue(leaderEnd, nowMs);
         follower.leaderEnd = leaderEnd;
         follower.fetchedMs = nowMs;
         return moveHighWatermark();
@@ -132,6 +162,37 @@ final class ReplicaProgress {
         if (follower == null) return;
         follower.startOffset = startOffset;
         follower.isStartKnown = true;
+    }
+
+    /// Records a report of `replica`; see [FetchPoint#settledOffset()]. Call after [#advance].
+    void onSettled(int replica, long settledOffset) {
+        Follower follower = followers.get(replica);
+        if (follower != null) follower.settledOffset = settledOffset;
+    }
+
+    /// The lowest offset that the followers among `replicas` have reported in this epoch, whether they run or not.
+    long settledOffset(List<Integer> replicas) {
+        long lowest = Long.MAX_VALUE;
+        for (int replica : replicas) {
+            Follower follower = followers.get(replica);
+            if (replica != self) lowest = Math.min(lowest, follower == null ? 0 : follower.settledOffset);
+        }
+        return lowest;
+    }
+
+    /// The lowest end offset of the followers among `replicas` that are copying the log. All count until they have
+    /// had `maxLagMs` to fetch in this epoch.
+    long fetchedOffset(List<Integer> replicas, long maxLagMs, long nowMs) {
+        long lowest = Long.MAX_VALUE;
+        for (int replica : replicas) {
+            Follower follower = followers.get(replica);
+            boolean copies = follower != null
+                    && nowMs - follower.fetchedMs <= maxLagMs
+                    && (nowMs - follower.advancedMs) / STUCK_FACTOR <= maxLagMs;
+            if (replica != self && (copies || nowMs - epochStartMs <= maxLagMs))
+                lowest = Math.min(lowest, durableEnd(replica));
+        }
+        return lowest;
     }
 
     void forgetStarts() {
@@ -191,6 +252,7 @@ final class ReplicaProgress {
             // A follower that has just joined gets the full lag time to catch up.
             if (follower != null && !isr.contains(replica)) {
                 follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
+                follower.forgetGoals();
             }
         }
         isr = List.copyOf(newIsr);
@@ -205,20 +267,20 @@ final class ReplicaProgress {
     }
 
     /// The ISR that the leader wants now, sorted: the members that have caught up within `maxLagMs`, and the other
-    /// followers that have fetched within that time and may join.
+    /// followers that have done so since they left, and may join.
     List<Integer> desiredIsr(long maxLagMs, long nowMs) {
         TreeSet<Integer> desired = new TreeSet<>();
         desired.add(self);
         followers.forEach((replica, follower) -> {
             boolean member = isr.contains(replica);
             boolean inTime = nowMs - follower.caughtUpMs <= maxLagMs;
-            if (member ? inTime : mayJoin(follower) && nowMs - follower.fetchedMs <= maxLagMs) desired.add(replica);
+            if (member ? inTime : mayJoin(follower, nowMs - maxLagMs)) desired.add(replica);
         });
         return List.copyOf(desired);
     }
 
-    private boolean mayJoin(Follower follower) {
-        return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;
+    private boolean mayJoin(Follower follower, long sinceMs) {
+        return follower.durableEnd >= highWatermark && follower.reachedMs >= sinceMs;
     }
 
     /// The follower's broker epoch, or -1 if it has not fetched in this leader epoch.

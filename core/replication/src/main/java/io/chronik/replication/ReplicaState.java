@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
 
 /// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
 /// [Partition] owns it and shares it with its current [ReplicaRole]. Used on the partition's lane, except for
@@ -44,7 +45,7 @@ final class ReplicaState {
     private boolean checkpointTooHigh;
     private long lastFetchId;
     private long nextExpiryMs = Long.MAX_VALUE;
-    private volatile boolean needsQuarantine;
+    private volatile @Nullable DeadEnd deadEnd;
     private volatile PartitionView view;
 
     ReplicaState(
@@ -142,7 +143,7 @@ final class ReplicaState {
 
     void become(ReplicaRole next) {
         role = next;
-        needsQuarantine = false;
+        deadEnd = null;
     }
 
     boolean isClosed() {
@@ -249,13 +250,13 @@ final class ReplicaState {
         highWatermark = Math.max(highWatermark, start.offset());
     }
 
-    void requestQuarantine() {
-        needsQuarantine = true;
+    void onDeadEnd(DeadEnd why) {
+        deadEnd = why;
     }
 
     /// Any thread.
-    boolean needsQuarantine() {
-        return needsQuarantine;
+    Optional<DeadEnd> deadEnd() {
+        return Optional.ofNullable(deadEnd);
     }
 
     // ---- Publishing ----

@@ -13,7 +13,7 @@ class IsrProposerTest {
     void aResponseOfAnotherProposalChangesNothing() {
         // Given
         Assignment assignment = new Assignment(List.of(1, 2), List.of(1), 1, 1, 0, -1);
-        ReplicaProgress progress = new ReplicaProgress(1, assignment.isr(), 1, 0, 0, 0);
+        ReplicaProgress progress = new ReplicaProgress(1, assignment.isr(), 1, 0, 0);
         IsrProposer proposed = new IsrProposer(progress);
         progress.advance(2, 1, 0, 0, 0);
         IsrProposal asked = proposed.next(assignment, MAX_LAG_MS, 0).orElseThrow();

@@ -110,11 +110,11 @@ class LeaderStartTest extends OneReplica {
         follow(-1, -1);
 
         outOfRange(9);
-        assertThat(partition.needsQuarantine()).isFalse();
+        assertThat(partition.deadEnd()).isEmpty();
         lane.advance(MAX_LAG_MS);
         outOfRange(9);
 
-        assertThat(partition.needsQuarantine()).isTrue();
+        assertThat(partition.deadEnd()).contains(DeadEnd.BELOW_LEADERS_START);
         assertThat(partition.view().startOffset()).isZero();
     }
 

@@ -10,7 +10,7 @@ class ReplicaProgressTest {
     private static final int MAX_LAG_MS = 10_000;
 
     private static ReplicaProgress progress(List<Integer> isr, int minInSync, long highWatermark) {
-        return new ReplicaProgress(SELF, isr, minInSync, highWatermark, 0, 0);
+        return new ReplicaProgress(SELF, isr, minInSync, highWatermark, 0);
     }
 
     private static IsrProposal proposal(long id, int partitionEpoch, int... replicas) {
@@ -245,19 +245,44 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void aReplicaJoinsWhenItHasAllThatIsCommittedAndAllThatTheLeaderBeganWith() {
+    void aReplicaFarBehindTheLeaderDoesNotJoinAtAHighWatermarkThatStandsStill() {
         // Given
-        ReplicaProgress progress = new ReplicaProgress(SELF, List.of(1), 1, 0, 8, 0);
-        progress.advanceSelf(6);
+        ReplicaProgress progress = progress(List.of(1), 2, 10);
+        progress.advanceSelf(5_000);
 
         // When
-        progress.advance(2, 1, 7, 10, 0);
-        List<Integer> below = progress.desiredIsr(MAX_LAG_MS, 0);
-        progress.advance(2, 1, 8, 10, 0);
-        List<Integer> reached = progress.desiredIsr(MAX_LAG_MS, 0);
+        progress.advance(2, 1, 10, 5_000, 0);
+        progress.advance(2, 1, 4_999, 5_000, 1);
+        List<Integer> behind = progress.desiredIsr(MAX_LAG_MS, 1);
+        progress.advance(2, 1, 5_000, 5_100, 2);
 
         // Then
-        assertThat(below).containsExactly(1);
-        assertThat(reached).containsExactly(1, 2);
+        assertThat(behind).containsExactly(1);
+        assertThat(progress.desiredIsr(MAX_LAG_MS, 2)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aReplicaThatTookLongToCatchUpJoinsWhenItAlsoHasWhatCameMeanwhile() {
+        ReplicaProgress progress = progress(List.of(1), 2, 10);
+        progress.advance(2, 1, 10, 5_000, 0);
+
+        progress.advance(2, 1, 5_000, 9_000, 60_000);
+        List<Integer> behind = progress.desiredIsr(MAX_LAG_MS, 60_000);
+        progress.advance(2, 1, 9_000, 9_100, 61_000);
+
+        assertThat(behind).containsExactly(1);
+        assertThat(progress.desiredIsr(MAX_LAG_MS, 61_000)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp() {
+        ReplicaProgress progress = withOneThatMayJoin();
+        progress.commit(List.of(1, 2, 3), 6);
+        progress.setMinInSync(3);
+        progress.commit(List.of(1, 2), 7);
+
+        progress.advance(3, 1, 10, 5_000, 2);
+
+        assertThat(progress.desiredIsr(MAX_LAG_MS, 2)).containsExactly(1, 2);
     }
 }

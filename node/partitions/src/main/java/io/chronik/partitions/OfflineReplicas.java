@@ -6,6 +6,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.DeadEnd;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
@@ -114,10 +115,12 @@ final class OfflineReplicas {
     /// Adds a lost replica. Its log must be closed.
     void add(TopicIdPartition id, ReplicaLoss loss) {
         lost.put(id, loss);
-        LOG.atError()
+        String cause = loss == ReplicaLoss.OUTDATED
+                ? "this replica has missed tombstones or transaction markers that compaction has removed since"
+                : "this replica's records are missing or damaged";
+        LOG.atLevel(loss == ReplicaLoss.OUTDATED ? Level.WARN : Level.ERROR)
                 .addKeyValue("partition", id)
-                .log(
-                        "this replica's records are missing or damaged; it goes offline and is then copied again from the leader");
+                .log(cause + "; it goes offline and is then copied again from the leader");
         if (report != null) registry.enqueue(this::replace);
     }
 
@@ -184,7 +187,9 @@ final class OfflineReplicas {
             boolean gone = view.log().sizeBytes() > 0
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
-            if (gone || partition.needsQuarantine()) takeOffline(partition, ReplicaLoss.PARTS);
+            DeadEnd deadEnd = partition.deadEnd().orElse(null);
+            if (deadEnd == DeadEnd.MISSED_TOMBSTONES) takeOffline(partition, ReplicaLoss.OUTDATED);
+            else if (gone || deadEnd != null) takeOffline(partition, ReplicaLoss.PARTS);
             else if (partition.isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
         }
     }
@@ -272,10 +277,20 @@ final class OfflineReplicas {
         if (loss == null) return false;
         if (report == null || isReliedOn(id, loss)) return true;
         if (loss == ReplicaLoss.UNREADABLE) return false;
-        if ((loss == ReplicaLoss.PARTS || !store.exists(id)) && isLost(id, loss))
+        if (loss == ReplicaLoss.OUTDATED && isLost(id, loss)) discardOutdated(id);
+        else if ((loss == ReplicaLoss.PARTS || !store.exists(id)) && isLost(id, loss))
             store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
         if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         lost.remove(id);
         return false;
+    }
+
+    /// All compacted replicas of a node can be outdated at once. Their files are kept only if the disk has room for
+    /// them beside the new copies.
+    private void discardOutdated(TopicIdPartition id) {
+        LogStore.Usage disk = store.usage();
+        boolean hasRoom = disk.usableBytes() >= disk.totalBytes() / 3 * 2;
+        store.quarantine(id.topicId(), id.partition(), hasRoom ? wallClock.nowMs() : wallClock.nowMs() / 2);
+        if (!hasRoom) store.deleteOldQuarantine(wallClock.retentionNowMs());
     }
 }

@@ -184,12 +184,12 @@ public final class PartitionMaintenance {
 
     /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
     public CompletableFuture<Optional<Compaction>> prepareCompaction(Partition partition) {
-        return beforeCompaction(partition, partition::compactionEndOffset, 0L)
+        return beforeCompaction(partition, partition.compaction()::dueEndOffset, 0L)
                 .thenCompose(endOffset -> holds.clear(
                         partition,
                         Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), endOffset)))
-                .thenCompose(keptOffset ->
-                        beforeCompaction(partition, () -> partition.prepareCompaction(keptOffset), Optional.empty()));
+                .thenCompose(keptOffset -> beforeCompaction(
+                        partition, () -> partition.compaction().prepare(keptOffset), Optional.empty()));
     }
 
     private static <T> CompletableFuture<T> beforeCompaction(Partition partition, Supplier<T> step, T afterFailure) {
@@ -207,7 +207,7 @@ public final class PartitionMaintenance {
                             partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
                     .join();
             onLane(partition, "compaction failed", () -> {
-                partition.completeCompaction(compaction);
+                partition.compaction().complete(compaction);
                 afterwards.run();
             });
         } finally {

@@ -455,6 +455,11 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         offline.takeOffline(partition, ReplicaLoss.PARTS);
     }
 
+    /// The same for a replica that has missed tombstones or transaction markers.
+    public void copyOutdated(Partition partition) {
+        offline.takeOffline(partition, ReplicaLoss.OUTDATED);
+    }
+
     /// Lets another replica lead, because this one cannot repair its log while it does. It keeps its files.
     public void resign(Partition partition) {
         offline.takeOffline(partition, ReplicaLoss.UNFIT);

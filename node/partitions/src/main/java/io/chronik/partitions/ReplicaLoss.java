@@ -13,6 +13,8 @@ enum ReplicaLoss {
     UNREADABLE,
     /// Some records are lost and cannot be repaired by range, so the replica is copied as a whole.
     PARTS,
+    /// The replica has missed tombstones or transaction markers, so it is copied as a whole.
+    OUTDATED,
     /// The replica keeps its files, but another one must lead: its last leader epoch is unknown, or it cannot serve.
     UNFIT,
     /// Committed records are missing at the end of the log, or the whole log is gone.

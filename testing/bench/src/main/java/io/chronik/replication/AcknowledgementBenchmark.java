@@ -25,7 +25,7 @@ public class AcknowledgementBenchmark {
     private static final int WAITING = 64;
     private static final AppendOutcome.Committed OUTCOME = new AppendOutcome.Committed(0, -1, 0);
 
-    private final ReplicaProgress progress = new ReplicaProgress(1, List.of(1, 2, 3), 2, 0, 0, 0);
+    private final ReplicaProgress progress = new ReplicaProgress(1, List.of(1, 2, 3), 2, 0, 0);
     private final PendingAcks acks = new PendingAcks();
     private long end;
 

@@ -38,6 +38,9 @@ public final class Cluster {
 
     private static final int TRANSACTIONS_PERCENT = Integer.getInteger("sim.transactions.percent", 20);
     private static final int TIERED_TRANSACTIONS_PERCENT = 35;
+    private static final int AGING_PERCENT = 60;
+    /// Beside an absent node, most faults stop the producers, and with them the calendar.
+    private static final int AGING_FAULT_RARITY = 4;
 
     private final VirtualTime time = new VirtualTime();
     private final EventDigest digest = new EventDigest();
@@ -57,6 +60,8 @@ public final class Cluster {
     private final List<Consumer<Replica>> replicaListeners = new ArrayList<>();
     private Workload workload = Workload.PLAIN;
     private ClientApis.Extra extraApis = ClientApis.Extra.NONE;
+    private final boolean ages;
+    private long agedMs;
     private long connections;
     private double runnablePerCpu;
 
@@ -75,7 +80,9 @@ public final class Cluster {
         /// Has one or two topics that can be tiered, no consumer groups, and transactions more often.
         TIERED,
         /// Has a queue on topics that can be tiered, at the newest metadata version.
-        COMBINED
+        COMBINED,
+        /// Has groups and transactions, at the newest metadata version. Its calendar runs for months.
+        AGING
     }
 
     Cluster(long seed) {
@@ -87,17 +94,18 @@ public final class Cluster {
         boolean grows = kind == Kind.GROWING;
         boolean queue = kind == Kind.QUEUE || kind == Kind.COMBINED;
         boolean tiered = kind == Kind.TIERED || kind == Kind.COMBINED;
+        this.ages = kind == Kind.AGING;
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
-        this.faults = Faults.of(new SeededRandom(seed, "faults"));
+        this.faults = Faults.of(new SeededRandom(seed, "faults"), ages ? AGING_FAULT_RARITY : 1);
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
         int nodeCount = (int) chance.between(grows ? 4 : 3, 5);
         SeededRandom ofGroups = new SeededRandom(seed, "groups");
-        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror && !queue && !tiered;
+        boolean hasGroups = ofGroups.percent(ages ? AGING_PERCENT : GROUPS_PERCENT) && !mirror && !queue && !tiered;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
-        int transactionsPercent = tiered ? TIERED_TRANSACTIONS_PERCENT : TRANSACTIONS_PERCENT;
+        int transactionsPercent = ages ? AGING_PERCENT : tiered ? TIERED_TRANSACTIONS_PERCENT : TRANSACTIONS_PERCENT;
         int stateCount =
                 ofTransactions.percent(transactionsPercent) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
         if (stateCount > 0 && !hasGroups && !queue && !tiered && ofTransactions.percent(60)) offsetsCount = 1;
@@ -105,12 +113,12 @@ public final class Cluster {
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
-                queue || tiered,
+                queue || tiered || ages,
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
-        boolean isFinalized = badMachine.exists() || kind == Kind.COMBINED;
+        boolean isFinalized = badMachine.exists() || kind == Kind.COMBINED || ages;
         // These seeds stay at the metadata version of an upgrade that is not finalized.
         if (queue && !isFinalized)
             topics.bootstrap().add(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
@@ -230,6 +238,20 @@ public final class Cluster {
 
     public VirtualTime time() {
         return time;
+    }
+
+    /// Whether [#age] is used.
+    public boolean ages() {
+        return ages;
+    }
+
+    /// Moves the wall clocks of all machines on at once. Timers and timeouts do not notice it.
+    void age(long ms) {
+        agedMs += ms;
+    }
+
+    public long wallMs() {
+        return time.nowMs() + agedMs;
     }
 
     public EventDigest digest() {

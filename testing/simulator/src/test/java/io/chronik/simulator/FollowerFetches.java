@@ -80,7 +80,8 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     point.leaderEpoch(),
                     point.fetchOffset(),
                     point.lastFetchedEpoch(),
-                    point.logStartOffset()));
+                    point.logStartOffset(),
+                    point.settledOffset()));
             switch (check) {
                 case FollowerCheck.Serve(PartitionView view) -> serveOrWait(asked, view);
                 case FollowerCheck.Diverged diverged ->
@@ -144,7 +145,10 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     point.fetchId(),
                     MemoryRecords.readableRecords(slice.copy()),
                     view.highWatermark(),
-                    view.localStart());
+                    view.localStart(),
+                    view.levelAfterRead(),
+                    Optional.of(partition.compaction().limitForFollowers())
+                            .filter(_ -> point.settledOffset() != FetchPoint.NO_REPORT));
         } catch (OffsetOutOfRange e) {
             if (view.remote().isServed()) {
                 return new FetchResult.Records(

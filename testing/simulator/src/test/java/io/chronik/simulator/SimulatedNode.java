@@ -87,6 +87,7 @@ public final class SimulatedNode {
     private @Nullable RunningNode running;
     private int incarnation;
     private boolean lostDisk;
+    private boolean isAway;
     private QuorumId quorumId = QUORUM;
     private boolean rejected;
     private int clientDropCount;
@@ -164,12 +165,18 @@ public final class SimulatedNode {
     }
 
     public void start() {
-        if (running != null) return;
+        if (running != null || isAway) return;
         incarnation++;
         cluster.trace("node %d starts process %d", id, incarnation);
         RunningNode started = new RunningNode(incarnation);
         running = started;
         started.begin();
+    }
+
+    /// While it is away, it does not start.
+    void setAway(boolean away) {
+        cluster.trace("node %d is away: %s", id, away);
+        isAway = away;
     }
 
     public void kill() {
@@ -326,7 +333,7 @@ public final class SimulatedNode {
                     store,
                     name -> load.withoutPauses().on(process.lane()),
                     step -> process.afterUs(chance.between(0, 3_000), step),
-                    cluster.badMachine().has(WrongClock.NAME) ? clock : cluster.time()::nowMs,
+                    cluster.badMachine().has(WrongClock.NAME) ? clock : cluster::wallMs,
                     cluster.topics(),
                     this,
                     maxLagMs,

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -62,6 +63,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     private boolean hasMirror;
     private Adjustment adjustment = (_, _, plain) -> plain;
+    private UnaryOperator<LogSettings> ofCoordinators = UnaryOperator.identity();
     private ClusterImage settingsOf = ClusterImage.EMPTY;
 
     /// Changes the settings of a topic that clients write to.
@@ -164,6 +166,11 @@ public final class SimulatedTopics implements TopicSettingsSource {
     /// Before the nodes start.
     public void adjustSettings(Adjustment next) {
         adjustment = next;
+    }
+
+    /// The same for all other topics.
+    void adjustCoordinatorSettings(UnaryOperator<LogSettings> next) {
+        ofCoordinators = next;
     }
 
     /// Also after its promotion.
@@ -284,7 +291,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     @Override
     public LogSettings logSettings(ClusterImage image, String topic) {
-        // The simulated nodes never compact, but only a compacted mirror may end in a gap.
+        // Only a compacted mirror may end in a gap.
         boolean compacted = hasMirror && topic.equals(name(SimulatedLink.PARTITION));
         LogSettings d = compacted ? TestSettings.compacted(segmentBytes) : LogSettings.defaults();
         SegmentSettings segment = d.segment();
@@ -296,6 +303,6 @@ public final class SimulatedTopics implements TopicSettingsSource {
         for (int index = 0; index < dataCount; index++) {
             if (topic.equals(name(index))) return adjustment.apply(image, index, plain);
         }
-        return plain;
+        return ofCoordinators.apply(plain);
     }
 }

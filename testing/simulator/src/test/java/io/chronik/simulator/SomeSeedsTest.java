@@ -38,6 +38,11 @@ class SomeSeedsTest {
     }
 
     @Test
+    void ofLongAbsences() {
+        assertPass(2, seed -> AbsenceSimulation.run(BadMachine.mixed(0, seed)));
+    }
+
+    @Test
     void ofLinks() {
         assertPass(2, LinkSimulation::run);
     }

@@ -166,9 +166,9 @@ final class OneMirror {
     }
 
     void compact() {
-        var compaction = partition.prepareCompaction().orElseThrow();
+        var compaction = partition.compaction().prepare(Long.MAX_VALUE).orElseThrow();
         compaction.run();
-        partition.completeCompaction(compaction);
+        partition.compaction().complete(compaction);
     }
 
     LogView log() {

@@ -1,5 +1,6 @@
 package io.chronik.tiers.read;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
@@ -264,6 +265,11 @@ final class TieredLog implements LogView {
     @Override
     public long cleanEndOffset() {
         return local.cleanEndOffset();
+    }
+
+    @Override
+    public CompactionLevel compactionLevel() {
+        return local.compactionLevel();
     }
 
     @Override

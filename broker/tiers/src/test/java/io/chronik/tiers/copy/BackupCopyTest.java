@@ -56,12 +56,12 @@ class BackupCopyTest extends CopyingNode {
     }
 
     private void compact() {
-        compact(partition().prepareCompaction().orElseThrow());
+        compact(partition().compaction().prepare(Long.MAX_VALUE).orElseThrow());
     }
 
     private void compact(Compaction compaction) {
         compaction.run();
-        partition().completeCompaction(compaction);
+        partition().compaction().complete(compaction);
     }
 
     private List<String> localRecords() throws IOException {
@@ -368,7 +368,7 @@ class BackupCopyTest extends CopyingNode {
                 case 1 -> mayWrite = random.nextBoolean();
                 case 2, 3 -> store.release();
                 case 4 -> restartCopier();
-                case 5, 6, 7 -> partition().prepareCompaction().ifPresent(this::compact);
+                case 5, 6, 7 -> partition().compaction().prepare(Long.MAX_VALUE).ifPresent(this::compact);
                 default -> {
                     for (int i = 0; i < PER_SEGMENT; i++) {
                         String key = "key " + random.nextInt(30);

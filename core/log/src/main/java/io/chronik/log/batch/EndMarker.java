@@ -2,6 +2,7 @@ package io.chronik.log.batch;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -24,6 +25,8 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     /// The size of the record header, including the lengths of its key and value.
     private static final int HEADER_BYTES = 1 + HEADER.length + 1 + HEADER_VALUE_BYTES;
 
+    /// A version and the coordinator epoch.
+    private static final int VALUE_BYTES = Short.BYTES + Integer.BYTES;
     /// No marker is this large, so a larger control batch is corrupt.
     public static final int MAX_BYTES = 256;
 
@@ -81,6 +84,48 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
         return batch;
     }
 
+    /// What [#withCompactedEndOffset] has noted in the control batch `batch`. One that is no marker has its own end.
+    public static OptionalLong compactedEndOffset(ByteBuffer batch) {
+        if (read(batch, 0) == null) return OptionalLong.of(BatchHeader.lastOffset(batch, 0) + 1);
+        ByteBuffer value = field(afterKey(batch));
+        return value.limit() == VALUE_BYTES + Long.BYTES
+                ? OptionalLong.of(value.getLong(VALUE_BYTES))
+                : OptionalLong.empty();
+    }
+
+    /// Notes that no record of the marker's transaction is left in a log that is compacted below `endOffset`. The
+    /// offset follows the marker's value, where no client or older release looks. The CRC is not set.
+    public static ByteBuffer withCompactedEndOffset(ByteBuffer batch, long endOffset) {
+        if (read(batch, 0) == null) return batch;
+        ByteBuffer record = afterKey(batch);
+        ByteBuffer beforeValue = record.duplicate().flip();
+        ByteUtils.readVarint(beforeValue);
+        ByteBuffer value = field(record).limit(VALUE_BYTES);
+        int length = beforeValue.remaining() + 1 + VALUE_BYTES + Long.BYTES + record.remaining();
+        ByteBuffer noted = ByteBuffer.allocate(BatchHeader.SIZE + ByteUtils.sizeOfVarint(length) + length);
+        ByteUtils.writeVarint(length, noted.put(batch.slice(0, BatchHeader.SIZE)));
+        ByteUtils.writeVarint(VALUE_BYTES + Long.BYTES, noted.put(beforeValue));
+        noted.put(value).putLong(endOffset).put(record).flip();
+        BatchHeader.describe(noted, 0, noted.limit(), CompressionType.NONE.id);
+        return noted;
+    }
+
+    private static ByteBuffer afterKey(ByteBuffer batch) {
+        ByteBuffer record = atKey(batch, 0);
+        field(record);
+        return record;
+    }
+
+    private static ByteBuffer atKey(ByteBuffer buffer, int at) {
+        ByteBuffer record =
+                buffer.slice(at + BatchHeader.SIZE, (int) BatchHeader.sizeBytes(buffer, at) - BatchHeader.SIZE);
+        ByteUtils.readVarint(record);
+        record.get();
+        ByteUtils.readVarlong(record);
+        ByteUtils.readVarint(record);
+        return record;
+    }
+
     /// Whether the batch at `at` looks like a marker. If so, its header alone is not enough to interpret it.
     public static boolean isAt(ByteBuffer buffer, int at) {
         return BatchHeader.isControl(buffer, at)
@@ -92,12 +137,7 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     /// for a corrupt one. It does not throw, because a log with a corrupt marker must still open.
     public static @Nullable Written read(ByteBuffer buffer, int at) {
         if (!isIntact(buffer, at) || BatchHeader.recordCount(buffer, at) == 0) return null;
-        ByteBuffer record =
-                buffer.slice(at + BatchHeader.SIZE, (int) BatchHeader.sizeBytes(buffer, at) - BatchHeader.SIZE);
-        ByteUtils.readVarint(record);
-        record.get();
-        ByteUtils.readVarlong(record);
-        ByteUtils.readVarint(record);
+        ByteBuffer record = atKey(buffer, at);
         ByteBuffer key = field(record);
         ByteBuffer value = field(record);
         short type = key.getShort(Short.BYTES);

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/// A log's small checkpoint files: its start offset, its cleaner offset and its leader epochs.
+/// A log's small checkpoint files: its start offset, the state of its cleaner and its leader epochs.
 public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     public static final String START_OFFSET = "log-start-offset-checkpoint";
     public static final String CLEAN_END = "cleaner-offset-checkpoint";
+    public static final String CLEANER_STATE = "cleaner-state-checkpoint";
     public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     private static final String VERSION = "0";
     private static final String WITH_OWNER = "1";
@@ -54,17 +54,30 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 : Optional.empty();
     }
 
-    /// The log has been compacted below `offset`, so offsets may be missing there. Losing this file costs one more
-    /// compaction pass.
-    public void writeCleanEnd(long offset) throws IOException {
-        file(CLEAN_END).write(lines(offset), Sync.LATER);
+    /// Writes two files, so that the loss of one is noticed. Older releases know only that of the cleaner offset.
+    /// Durable after the next fsync of the directory.
+    public void writeCleaner(CleanerState state) throws IOException {
+        directory.create();
+        file(CLEAN_END).write(lines(state.cleanEndOffset()), Sync.BEFORE_RENAME);
+        file(CLEANER_STATE).write(lines(state), Sync.BEFORE_RENAME);
     }
 
-    public OptionalLong readCleanEnd() throws IOException {
-        Optional<List<String>> lines = file(CLEAN_END).read();
-        return lines.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Long.parseLong(lines.get().getLast()));
+    private List<String> lines(CleanerState state) {
+        return List.of(WITH_OWNER, directory.owner(), String.join(" ", state.words()));
+    }
+
+    /// The cleaner offset is ahead of the state if an older release has compacted the log since.
+    public CleanerState readCleaner() throws IOException {
+        long cleanEndOffset = file(CLEAN_END)
+                .read()
+                .map(lines -> Long.parseLong(lines.getLast()))
+                .orElse(0L);
+        return file(CLEANER_STATE)
+                .read()
+                .filter(lines -> lines.size() == 3 && directory.isOwnedBy(lines.get(1)))
+                .map(lines -> CleanerState.parse(List.of(lines.getLast().split(" ", -1))))
+                .filter(state -> state.cleanEndOffset() >= cleanEndOffset)
+                .orElseGet(() -> CleanerState.assumed(cleanEndOffset));
     }
 
     /// The leader epochs of the batches below `endOffset`, which is 0 if an older release wrote them.
@@ -97,10 +110,11 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     }
 
     /// Rewrites the files that do not have these values on the disk.
-    public void heal(LogStart start, long cleanEndOffset) throws IOException {
+    public void heal(LogStart start, CleanerState cleaner) throws IOException {
         if (!holds(START_OFFSET, lines(start))) writeStart(start);
-        if (disk.exists(directory.file(CLEAN_END)) && !holds(CLEAN_END, lines(cleanEndOffset)))
-            writeCleanEnd(cleanEndOffset);
+        if (cleaner.equals(CleanerState.NONE) && !disk.exists(directory.file(CLEAN_END))) return;
+        if (!holds(CLEAN_END, lines(cleaner.cleanEndOffset())) || !holds(CLEANER_STATE, lines(cleaner)))
+            writeCleaner(cleaner);
     }
 
     private boolean holds(String name, List<String> expected) {

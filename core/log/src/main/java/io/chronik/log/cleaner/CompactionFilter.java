@@ -2,13 +2,16 @@ package io.chronik.log.cleaner;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.BatchRewrite;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.checkpoint.CleanerState.FirstExpiry;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Decides which records of a batch survive compaction.
@@ -17,7 +20,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - A tombstone is kept until its delete horizon, which is set the first time it is compacted (KIP-534). It goes
 ///   only if its key is mapped and has no older value, which a repair may have brought back. Removing such a value
 ///   sets the horizon anew, because a consumer may just have read it.
-/// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone.
+/// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone. It also
+///   notes how far the log was compacted then, because later records may be what has replaced those.
+/// - Neither goes before the [PurgeLimit] allows it.
 /// - The last batch of each producer and of each segment keeps its header even without records, so that sequence
 ///   numbers and offsets continue from it.
 final class CompactionFilter {
@@ -32,23 +37,29 @@ final class CompactionFilter {
     private final BitSet lostAValue = new BitSet();
 
     private final Map<Long, Long> lastOffsetOfProducer;
-    private final long nowMs;
+    private final CompactionPolicy policy;
+    /// The log is compacted below this offset when this compaction has ended.
+    private final long dedupedEndOffset;
+
     private final long horizonMs;
     private final TransactionSweep transactions;
     private long segmentLastOffset = -1;
-    private long earliestHorizonMs = Long.MAX_VALUE;
+    private FirstExpiry firstExpiry = FirstExpiry.NONE;
+    private long purgedEndOffset;
 
     CompactionFilter(
             KeyOffsets newest,
             TransactionSweep transactions,
             Map<Long, Long> lastOffsetOfProducer,
-            long nowMs,
-            long deleteRetentionMs) {
+            CompactionPolicy policy,
+            long dedupedEndOffset) {
         this.newest = newest;
         this.transactions = transactions;
         this.lastOffsetOfProducer = lastOffsetOfProducer;
-        this.nowMs = nowMs;
-        this.horizonMs = nowMs + Math.min(deleteRetentionMs, LATEST_HORIZON_MS - nowMs);
+        this.policy = policy;
+        this.dedupedEndOffset = dedupedEndOffset;
+        long deleteRetentionMs = policy.settings().compaction().deleteRetentionMs();
+        this.horizonMs = policy.nowMs() + Math.min(deleteRetentionMs, LATEST_HORIZON_MS - policy.nowMs());
     }
 
     /// Call before the batches of `source`.
@@ -72,13 +83,24 @@ final class CompactionFilter {
         Kept kept = kept(batch, count);
         if (kept.records.isEmpty()) return withoutRecords(batch);
         ByteBuffer left = kept.records.cardinality() == count && !kept.needsHorizon ? batch : rewritten(batch, kept);
-        if (kept.tombstones) earliestHorizonMs = Math.min(earliestHorizonMs, BatchHeader.baseTimestamp(left, 0));
+        long keptUntilMs = BatchHeader.baseTimestamp(left, 0);
+        if (kept.tombstones && Long.compareUnsigned(keptUntilMs, firstExpiry.horizonMs()) < 0)
+            firstExpiry = new FirstExpiry(endOffset(left), keptUntilMs);
         return left;
     }
 
     /// Of the tombstones that were kept.
-    long earliestHorizonMs() {
-        return earliestHorizonMs;
+    FirstExpiry firstExpiry() {
+        return firstExpiry;
+    }
+
+    /// See `CompactionLevel`. It is 0 if nothing was purged.
+    long purgedEndOffset() {
+        return purgedEndOffset;
+    }
+
+    private static long endOffset(ByteBuffer batch) {
+        return BatchHeader.lastOffset(batch, 0) + 1;
     }
 
     private ByteBuffer rewritten(ByteBuffer batch, Kept kept) throws IOException {
@@ -91,16 +113,24 @@ final class CompactionFilter {
 
     private ByteBuffer marker(ByteBuffer batch) throws IOException {
         if (!transactions.endsNothing(batch)) return batch;
-        if (BatchHeader.hasDeleteHorizon(batch, 0)) return hasExpired(batch) ? withoutRecords(batch) : batch;
-        BitSet all = new BitSet();
-        all.set(0, BatchHeader.recordCount(batch, 0));
-        return rewritten(batch, new Kept(all, false, true, BatchHeader.maxTimestamp(batch, 0)));
+        OptionalLong noted = EndMarker.compactedEndOffset(batch);
+        if (noted.isEmpty() || !BatchHeader.hasDeleteHorizon(batch, 0)) {
+            BitSet all = new BitSet();
+            all.set(0, BatchHeader.recordCount(batch, 0));
+            return rewritten(
+                    EndMarker.withCompactedEndOffset(batch, dedupedEndOffset),
+                    new Kept(all, false, true, BatchHeader.maxTimestamp(batch, 0)));
+        }
+        if (noted.getAsLong() > dedupedEndOffset
+                || !policy.mayPurge(noted.getAsLong(), BatchHeader.baseTimestamp(batch, 0))) return batch;
+        purgedEndOffset = Math.max(purgedEndOffset, noted.getAsLong());
+        return withoutRecords(batch);
     }
 
-    /// Whether `batch` has a delete horizon that has passed. A negative one has overflowed in an earlier release.
-    boolean hasExpired(ByteBuffer batch) {
+    /// Whether the tombstones in `batch` may be purged.
+    static boolean hasExpired(ByteBuffer batch, CompactionPolicy policy) {
         return BatchHeader.hasDeleteHorizon(batch, 0)
-                && Long.compareUnsigned(nowMs, BatchHeader.baseTimestamp(batch, 0)) >= 0;
+                && policy.mayPurge(endOffset(batch), BatchHeader.baseTimestamp(batch, 0));
     }
 
     private ByteBuffer withoutRecords(ByteBuffer batch) {
@@ -137,7 +167,10 @@ final class CompactionFilter {
         long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
         long newestOffset = newest.offsetIn(slot);
         if (newestOffset > offset) return false;
-        return record.hasValue() || newestOffset < offset || lostAValue.get(slot) || !hasExpired(batch);
+        if (record.hasValue() || newestOffset < offset || lostAValue.get(slot) || !hasExpired(batch, policy))
+            return true;
+        purgedEndOffset = Math.max(purgedEndOffset, endOffset(batch));
+        return false;
     }
 
     private boolean staysEmpty(ByteBuffer batch) {

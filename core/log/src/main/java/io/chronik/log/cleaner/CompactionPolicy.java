@@ -1,11 +1,26 @@
 package io.chronik.log.cleaner;
 
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.segment.Segment;
 import java.util.List;
 
 /// Decides which segments may be compacted, and whether a compaction is worthwhile.
-public record CompactionPolicy(LogSettings settings, long highWatermark, long firstDirtyOffset, long nowMs) {
+public record CompactionPolicy(
+        LogSettings settings, long highWatermark, long firstDirtyOffset, PurgeLimit limit, long nowMs) {
+    /// See [PurgeLimit#allows].
+    boolean mayPurge(long endOffset, long horizonMs) {
+        return limit.allows(endOffset, horizonMs, settings.compaction().deleteRetentionMs(), nowMs);
+    }
+
+    /// Whether the tombstone that expires first is worth a compaction of its own. A busy log gets one anyway, so this
+    /// waits for another `delete.retention.ms`.
+    public boolean isPurgeDue(CleanerState.FirstExpiry first) {
+        return first.endOffset() != Long.MAX_VALUE
+                && mayPurge(first.endOffset(), first.horizonMs())
+                && nowMs - first.horizonMs() >= settings.compaction().deleteRetentionMs();
+    }
+
     /// The leading segments of `sealed` that are below the high watermark and older than `min.compaction.lag.ms`.
     public List<Segment> cleanable(List<Segment> sealed) {
         int count = 0;

@@ -1,5 +1,6 @@
 package io.chronik.log.cleaner;
 
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.disk.CheckpointFile;
@@ -26,9 +27,9 @@ import java.util.Optional;
 /// 2. [#apply] renames the files.
 /// 3. [#finish] writes a checkpoint that knows the new segments, and only then deletes the swap file.
 ///
-/// Steps 2 and 3 are idempotent. `sourcesEndOffset` is the offset at which the sources end. Below `cleanEndOffset`,
-/// the log has been compacted.
-public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long sourcesEndOffset, long cleanEndOffset) {
+/// Steps 2 and 3 are idempotent. `sourcesEndOffset` is the offset at which the sources end. The log
+/// then has the state `cleaner`.
+public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long sourcesEndOffset, CleanerState cleaner) {
     public static final String FILE = "compaction-swap";
     private static final String CLEANED_SUFFIX = ".log.cleaned";
     private static final String REPLACED_SUFFIX = ".log.deleted";
@@ -55,7 +56,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
     public void decide(Disk disk, PartitionDirectory directory) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("version 1");
-        lines.add("ends " + sourcesEndOffset + " " + cleanEndOffset);
+        lines.add("ends " + sourcesEndOffset + " " + String.join(" ", cleaner.words()));
         for (long source : sources) lines.add("source " + source);
         for (Metadata metadata : outputs) lines.add(LogCheckpoint.line(metadata));
         directory.sync();
@@ -74,7 +75,8 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
             if (words[0].equals("source")) sources.add(Long.parseLong(words[1]));
             else outputs.add(LogCheckpoint.metadata(words));
         }
-        return Optional.of(new CompactionSwap(sources, outputs, Long.parseLong(ends[1]), Long.parseLong(ends[2])));
+        CleanerState cleaner = CleanerState.parse(List.of(ends).subList(2, ends.length));
+        return Optional.of(new CompactionSwap(sources, outputs, Long.parseLong(ends[1]), cleaner));
     }
 
     /// Renames the sources out of the way and the outputs into their place. Returns the files to delete.
@@ -105,7 +107,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
     public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<LeaderEpochHistory> epochs)
             throws IOException {
         OffsetCheckpoints offsetCheckpoints = OffsetCheckpoints.of(files);
-        if (cleanEndOffset > 0) offsetCheckpoints.writeCleanEnd(cleanEndOffset);
+        if (!cleaner.equals(CleanerState.NONE)) offsetCheckpoints.writeCleaner(cleaner);
         LogCheckpoint after = checkpointAfter(before);
         if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), after.recoveryPoint(), Sync.BEFORE_RENAME);
         else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));

@@ -3,6 +3,8 @@ package io.chronik.log.cleaner;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.checkpoint.CleanerState;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.BatchCursor;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,21 +38,21 @@ public final class SegmentCompaction implements Compaction {
     private final LogView log;
     private final List<Segment> sources;
     private final LogSettings settings;
-    private final long firstDirtyOffset;
-    private final boolean mayHaveExpiredTombstones;
+    private final CompactionPolicy policy;
+    private final Map<Long, Long> lastOffsetOfProducer;
+    private final CleanerState before;
     private final KeyOffsets newest;
     private final TransactionSweep transactions;
-    private final CompactionFilter filter;
     private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
     private boolean hasMappedDirty;
     private boolean hasLeftExpired;
 
     /// Publishes the results from the background thread to the log's lane.
-    private volatile boolean finished;
+    private volatile @Nullable CleanerState after;
 
     /// `sources` are the first segments of `log`. The batches that end at the offsets in `lastOffsetOfProducer` are
-    /// kept even if they become empty. `earliestHorizonMs` comes from the previous compaction.
+    /// kept even if they become empty.
     public SegmentCompaction(
             LogFiles files,
             LogView log,
@@ -57,21 +60,16 @@ public final class SegmentCompaction implements Compaction {
             CompactionPolicy policy,
             Map<Long, Long> lastOffsetOfProducer,
             int maxKeys,
-            long earliestHorizonMs) {
+            CleanerState before) {
         this.files = files;
         this.log = log;
         this.sources = List.copyOf(sources);
         this.settings = policy.settings();
-        this.firstDirtyOffset = policy.firstDirtyOffset();
-        this.mayHaveExpiredTombstones = policy.nowMs() >= earliestHorizonMs;
+        this.policy = policy;
+        this.lastOffsetOfProducer = lastOffsetOfProducer;
+        this.before = before;
         this.newest = new KeyOffsets(maxKeys);
         this.transactions = new TransactionSweep(log);
-        this.filter = new CompactionFilter(
-                newest,
-                new TransactionSweep(log),
-                lastOffsetOfProducer,
-                policy.nowMs(),
-                policy.settings().compaction().deleteRetentionMs());
         this.cleanEndOffset = sources.getLast().nextOffset();
     }
 
@@ -79,16 +77,13 @@ public final class SegmentCompaction implements Compaction {
         return sources;
     }
 
-    /// The swap that replaces the sources. Empty if the compaction failed or has not run.
-    public Optional<CompactionSwap> result() {
-        if (!finished) return Optional.empty();
+    /// The swap that replaces the sources. Empty if the compaction failed or has not run, or if the log no longer has
+    /// the state that it began with.
+    public Optional<CompactionSwap> result(CleanerState now) {
+        CleanerState next = after;
+        if (next == null || !now.equals(before)) return Optional.empty();
         List<Long> bases = sources.stream().map(Segment::baseOffset).toList();
-        return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), cleanEndOffset));
-    }
-
-    /// When the first tombstone in the compacted part expires. Until then, no compaction needs to look for them there.
-    public long earliestHorizonMs() {
-        return filter.earliestHorizonMs();
+        return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), next));
     }
 
     /// Whether there were more expired tombstones than one compaction can remove.
@@ -100,8 +95,15 @@ public final class SegmentCompaction implements Compaction {
     public void run() {
         try {
             collectKeys();
-            copy();
-            finished = true;
+            long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
+            var filter = new CompactionFilter(
+                    newest, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
+            copy(filter);
+            long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
+            after = new CleanerState(
+                    Math.max(before.cleanEndOffset(), cleanEndOffset),
+                    new CompactionLevel(purgedEndOffset, dedupedEndOffset),
+                    filter.firstExpiry());
         } catch (IOException | RuntimeException e) {
             LOG.atWarn()
                     .addKeyValue("directory", files.directory().path())
@@ -129,8 +131,10 @@ public final class SegmentCompaction implements Compaction {
     }
 
     private void collectKeys() throws IOException {
+        boolean mayHaveExpiredTombstones =
+                policy.nowMs() >= before.firstExpiry().horizonMs();
         for (Segment source : sources) {
-            if (source.nextOffset() <= firstDirtyOffset && !mayHaveExpiredTombstones) continue;
+            if (source.nextOffset() <= policy.firstDirtyOffset() && !mayHaveExpiredTombstones) continue;
             transactions.enter(source);
             if (!walk(source, this::collect)) return;
         }
@@ -143,8 +147,8 @@ public final class SegmentCompaction implements Compaction {
         }
         if (transactions.isAborted(batch)) return true;
         int count = BatchHeader.recordCount(batch, 0);
-        if (BatchHeader.lastOffset(batch, 0) < firstDirtyOffset) {
-            if (!filter.hasExpired(batch)) return true;
+        if (BatchHeader.lastOffset(batch, 0) < policy.firstDirtyOffset()) {
+            if (!CompactionFilter.hasExpired(batch, policy)) return true;
             // They may take half of the map, so that the dirty part advances too.
             if (newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
             else hasLeftExpired = true;
@@ -191,14 +195,14 @@ public final class SegmentCompaction implements Compaction {
     }
 
     /// Merges adjacent small segments into one output.
-    private void copy() throws IOException {
+    private void copy(CompactionFilter filter) throws IOException {
         int first = 0;
         while (first < sources.size()) {
             int end = first + 1;
             long size = sources.get(first).sizeBytes();
             while (end < sources.size() && fits(first, end, size))
                 size += sources.get(end++).sizeBytes();
-            copy(sources.subList(first, end));
+            copy(sources.subList(first, end), filter);
             first = end;
         }
     }
@@ -208,7 +212,7 @@ public final class SegmentCompaction implements Compaction {
                 && sources.get(next).nextOffset() - sources.get(first).baseOffset() <= Integer.MAX_VALUE;
     }
 
-    private void copy(List<Segment> group) throws IOException {
+    private void copy(List<Segment> group, CompactionFilter filter) throws IOException {
         filter.keepBatchEndingAt(group.getLast().nextOffset() - 1);
         try (SegmentOutput output = new SegmentOutput(files, group.getFirst().baseOffset(), group, settings)) {
             for (Segment source : group) {

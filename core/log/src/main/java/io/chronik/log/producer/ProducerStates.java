@@ -283,7 +283,9 @@ public final class ProducerStates {
                 BatchHeader.baseOffset(buffer, at),
                 BatchHeader.lastOffset(buffer, at),
                 BatchHeader.maxTimestamp(buffer, at));
-        ProducerEntry next = known.with(epoch, batch, BatchHeader.isTransactional(buffer, at), nowMs);
+        // Compaction empties only batches of ended transactions, whose markers another replica may have removed.
+        boolean mayBegin = BatchHeader.isTransactional(buffer, at) && BatchHeader.recordCount(buffer, at) > 0;
+        ProducerEntry next = known.with(epoch, batch, mayBegin, nowMs);
         if (known.open() == null) put(next);
         else keep(next);
     }
@@ -420,6 +422,10 @@ public final class ProducerStates {
         unstable.clear();
         verified.clear();
         recount();
+    }
+
+    public boolean hasOpenTransaction() {
+        return unstable.hasOpen();
     }
 
     public boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.chronik.log.read;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
@@ -44,6 +45,7 @@ public record LogState(
         int rewriteCount,
         long sealedEndOffset,
         long cleanEndOffset,
+        CompactionLevel compactionLevel,
         long writtenBytes,
         TimeOrder timeOrder)
         implements LogView {
@@ -74,6 +76,7 @@ public record LogState(
                 rewriteCount,
                 sealedEndOffset,
                 cleanEndOffset,
+                compactionLevel,
                 writtenBytes,
                 timeOrder);
     }

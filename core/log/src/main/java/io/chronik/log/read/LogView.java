@@ -1,5 +1,6 @@
 package io.chronik.log.read;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
@@ -31,8 +32,10 @@ public interface LogView {
     /// The end of the sealed segments, to which nothing is appended.
     long sealedEndOffset();
 
-    /// The offset below which this replica has been compacted. Every compaction raises it.
+    /// The offset below which this replica has been compacted. Every compaction of new records raises it.
     long cleanEndOffset();
+
+    CompactionLevel compactionLevel();
 
     /// Bytes in all segments.
     long sizeBytes();

@@ -1,5 +1,6 @@
 package io.chronik.log.recovery;
 
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
@@ -103,11 +104,11 @@ final class CheckpointedState {
     }
 
     boolean wasCompacted() {
-        return names.contains(OffsetCheckpoints.CLEAN_END);
+        return names.contains(OffsetCheckpoints.CLEAN_END) || names.contains(OffsetCheckpoints.CLEANER_STATE);
     }
 
-    long cleanEndOffset() throws IOException {
-        return wasCompacted() ? OffsetCheckpoints.of(files).readCleanEnd().orElse(0) : 0;
+    CleanerState cleaner() throws IOException {
+        return wasCompacted() ? OffsetCheckpoints.of(files).readCleaner() : CleanerState.NONE;
     }
 
     /// The sorted base offsets of the segment files. Also deletes the leftovers of interrupted writes and

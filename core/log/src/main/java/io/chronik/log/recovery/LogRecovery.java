@@ -1,6 +1,7 @@
 package io.chronik.log.recovery;
 
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.ClosedLog;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
@@ -47,7 +48,7 @@ public final class LogRecovery {
             LogStart start,
             long endOffset,
             long recoveryPoint,
-            long cleanEndOffset,
+            CleanerState cleaner,
             LeaderEpochHistory epochs,
             ProducerStates producers,
             long missedEndOffset,
@@ -80,7 +81,7 @@ public final class LogRecovery {
                 LogStart.confirmed(0),
                 0,
                 0,
-                0,
+                CleanerState.NONE,
                 LeaderEpochHistory.EMPTY,
                 producers,
                 0,
@@ -110,7 +111,7 @@ public final class LogRecovery {
                 // The log's own checkpoint: state from the clean shutdown must be checkpointed again before
                 // retention relies on it.
                 known.writtenPoint(),
-                Math.min(known.cleanEndOffset(), endOffset),
+                known.cleaner(),
                 epochs,
                 producers,
                 missedEndOffset,

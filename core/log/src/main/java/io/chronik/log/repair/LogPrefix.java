@@ -2,6 +2,7 @@ package io.chronik.log.repair;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.SegmentOutput;
 import io.chronik.log.config.LogSettings;
@@ -145,7 +146,7 @@ public final class LogPrefix implements AutoCloseable {
     /// the log's files have all the batches.
     public Optional<Segment> install() throws IOException {
         if (written == null) return Optional.empty();
-        new CompactionSwap(List.of(baseOffset), List.of(written), storedOffset, 0)
+        new CompactionSwap(List.of(baseOffset), List.of(written), storedOffset, CleanerState.NONE)
                 .apply(files.disk(), files.directory());
         return Optional.of(Segment.of(written, files.segmentFile(baseOffset)));
     }

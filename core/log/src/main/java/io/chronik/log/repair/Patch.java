@@ -45,6 +45,20 @@ public record Patch(long fromOffset, long toOffset, ByteBuffer batches) {
         return fromOffset == toOffset;
     }
 
+    /// The end of the last offsets that have no record, or 0.
+    long lastGapEndOffset() {
+        long gapEndOffset = 0;
+        long expectedOffset = fromOffset;
+        for (ByteBuffer batch : split()) {
+            long baseOffset = BatchHeader.baseOffset(batch, 0);
+            long endOffset = BatchHeader.lastOffset(batch, 0) + 1;
+            if (BatchHeader.recordCount(batch, 0) < endOffset - baseOffset) gapEndOffset = endOffset;
+            else if (baseOffset > expectedOffset) gapEndOffset = baseOffset;
+            expectedOffset = endOffset;
+        }
+        return Math.min(gapEndOffset, toOffset);
+    }
+
     /// Each batch in a buffer of its own.
     public List<ByteBuffer> split() {
         List<ByteBuffer> all = new ArrayList<>();

@@ -2,6 +2,8 @@ package io.chronik.log.repair;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
+import io.chronik.log.checkpoint.CleanerState;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.SegmentOutput;
 import io.chronik.log.config.LogSettings;
@@ -18,10 +20,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -52,10 +55,12 @@ public final class SegmentRepair implements AutoCloseable {
     /// By first offset, the ends of the ranges that are given up.
     private final Map<Long, Long> skipped = new HashMap<>();
 
-    /// Who has supplied the patches, as [#onSuppliedBy] was told.
-    private final Set<Integer> suppliers = new HashSet<>();
+    private final Set<PatchSource> sources = new LinkedHashSet<>();
+    private CompactionLevel patchLevel = CompactionLevel.NEUTRAL;
+    private final OptionalInt preferredSource;
 
-    public SegmentRepair(LogState log, int index, LogSettings settings) {
+    public SegmentRepair(LogState log, int index, LogSettings settings, OptionalInt preferredSource) {
+        this.preferredSource = preferredSource;
         this.log = log;
         this.index = index;
         this.source = log.segments().get(index);
@@ -106,7 +111,13 @@ public final class SegmentRepair implements AutoCloseable {
     }
 
     /// Patches must ascend, and lie within [#ranges()].
-    public void add(Patch wanted) throws IOException {
+    public void add(Patch patch, PatchSource from) throws IOException {
+        sources.add(from);
+        patchLevel = patchLevel.mixedWith(from.levelOf(patch));
+        add(patch);
+    }
+
+    private void add(Patch wanted) throws IOException {
         Patch patch = wanted.widenedWithin(rangeAt(wanted.fromOffset()));
         List<ByteBuffer> batches = patch.split();
         // A lost first segment may have begun below the log start offset.
@@ -130,13 +141,17 @@ public final class SegmentRepair implements AutoCloseable {
         doneOffset = Math.max(doneOffset, patch.toOffset());
     }
 
-    /// @param supplier identifies the copy of the log that a patch is from
-    public void onSuppliedBy(int supplier) {
-        suppliers.add(supplier);
+    /// The source to ask first.
+    public OptionalInt preferredSource() {
+        return preferredSource;
     }
 
-    public Set<Integer> suppliers() {
-        return Set.copyOf(suppliers);
+    List<PatchSource> sources() {
+        return List.copyOf(sources);
+    }
+
+    CompactionLevel patchLevel() {
+        return patchLevel;
     }
 
     public DamagedRange rangeAt(long offset) {
@@ -225,24 +240,33 @@ public final class SegmentRepair implements AutoCloseable {
         return result != null;
     }
 
-    /// Whether the patches were compacted differently, and are old enough to have lost tombstones or markers. A
-    /// record can be older than its timestamp says.
-    public boolean mayMixCompactions(long nowMs) {
-        Segment copy = Objects.requireNonNull(output).segment();
+    /// Whether the patches were compacted otherwise than the records that they replace.
+    private boolean differsInCompaction() {
         return settings.compaction().enabled()
+                && !sources.isEmpty()
+                && (Objects.requireNonNull(result).sizeBytes() != source.sizeBytes() || isPartOfWholeCopy());
+    }
+
+    public boolean isPartOfWholeCopy() {
+        return ranges.stream().anyMatch(range -> range.cause() == DamagedRange.Cause.MISMATCHED);
+    }
+
+    /// Whether a record in the patches or in a log at `level` may have lost its tombstone or marker to the other.
+    public boolean mayMixCompactions(CompactionLevel level) {
+        return differsInCompaction()
                 && skipped.isEmpty()
-                && copy.sizeBytes() != source.sizeBytes()
-                && nowMs - Math.min(copy.bornMs(), source.bornMs())
-                        >= settings.compaction().deleteRetentionMs()
-                                - settings.message().timestampAfterMaxMs()
+                && !level.mixesWith(patchLevel)
                 && ranges.stream().allMatch(range -> range.cause() == DamagedRange.Cause.CORRUPT);
     }
 
-    public CompactionSwap swap(long cleanEndOffset) {
+    /// For a log with the state `cleaner`.
+    public CompactionSwap swap(CleanerState cleaner) {
+        CleanerState next =
+                differsInCompaction() ? cleaner.withCopied(cleaner.level().mixedWith(patchLevel)) : cleaner;
         Segment.Metadata copy = Objects.requireNonNull(result);
         List<Long> bases =
                 Stream.of(copy.baseOffset(), source.baseOffset()).distinct().toList();
-        return new CompactionSwap(bases, List.of(copy), source.nextOffset(), cleanEndOffset);
+        return new CompactionSwap(bases, List.of(copy), source.nextOffset(), next);
     }
 
     /// The damage in the copy.

@@ -1,22 +1,33 @@
 package io.chronik.log.repair;
 
-import java.util.HashSet;
-import java.util.Set;
-import org.apache.kafka.common.TopicIdPartition;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.chronik.log.checkpoint.CompactionLevel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 
-/// Sees to it that all segments of a log's compacted part are copied from the same replica. Owned by the log's lane.
+/// Sees to it that the segments of a log's compacted part fit together when all of them are copied: they come from one
+/// replica, or from several that are compacted alike. Owned by the log's lane.
 public final class WholeCopy {
-    private static final Logger LOG = LoggerFactory.getLogger(WholeCopy.class);
+    /// No replica may have all of the log intact, so further attempts are rare.
+    private static final int QUICK_RESTARTS = 5;
 
-    /// No replica may have all of the log intact.
-    private static final int MAX_RESTARTS = 5;
+    private static final long RESTART_PAUSE_MS = 600_000;
+    private static final PatchSource UNKNOWN = new PatchSource(Integer.MIN_VALUE, Optional.empty());
 
-    private static final int UNKNOWN_SUPPLIER = Integer.MIN_VALUE;
+    public enum Verdict {
+        FITS,
+        /// The segment does not fit those before it, which must be copied again.
+        RESTART,
+        /// The same, but the segment stays damaged for now.
+        WAIT
+    }
 
-    private final Set<Integer> suppliers = new HashSet<>();
+    private final List<PatchSource> sources = new ArrayList<>();
+    private CompactionLevel level = CompactionLevel.NEUTRAL;
+    private OptionalInt preferred = OptionalInt.empty();
     private int restartCount;
+    private long restartedMs;
 
     private WholeCopy() {}
 
@@ -24,24 +35,35 @@ public final class WholeCopy {
         return new WholeCopy();
     }
 
-    /// For a log that was opened, perhaps in the middle of a copy.
-    public static WholeCopy resumed() {
+    /// For a log that was opened with the level `stored`, perhaps in the middle of a copy.
+    public static WholeCopy resumed(CompactionLevel stored) {
         WholeCopy copy = new WholeCopy();
-        copy.suppliers.add(UNKNOWN_SUPPLIER);
+        copy.sources.add(UNKNOWN);
+        copy.level = stored;
         return copy;
     }
 
-    /// Whether a segment from these suppliers continues the copy. If not, the copy must begin again.
-    public boolean accepts(Set<Integer> ofSegment, TopicIdPartition partition) {
-        boolean isNews = suppliers.addAll(ofSegment);
-        if (!isNews || suppliers.size() == 1) return true;
-        if (restartCount++ < MAX_RESTARTS) {
-            suppliers.clear();
-            return false;
+    /// The source that had what the one before it lacked. It may have everything.
+    public OptionalInt preferredSource() {
+        return preferred;
+    }
+
+    public Verdict add(SegmentRepair segment, long nowMs) {
+        List<PatchSource> all = new ArrayList<>(sources);
+        for (PatchSource source : segment.sources()) if (all.stream().noneMatch(source::isSameAs)) all.add(source);
+        CompactionLevel mixed = level.mixedWith(segment.patchLevel());
+        if (all.size() <= 1 || segment.sources().isEmpty() || mixed.mixesWith(mixed)) {
+            sources.clear();
+            sources.addAll(all);
+            level = mixed;
+            return Verdict.FITS;
         }
-        LOG.atError()
-                .addKeyValue("partition", partition)
-                .log("no replica could supply all of a compacted log, so several do; deleted keys may be back");
-        return true;
+        if (restartCount >= QUICK_RESTARTS && nowMs - restartedMs < RESTART_PAUSE_MS) return Verdict.WAIT;
+        restartCount++;
+        restartedMs = nowMs;
+        preferred = OptionalInt.of(all.getLast().id());
+        sources.clear();
+        level = CompactionLevel.NEUTRAL;
+        return Verdict.RESTART;
     }
 }

@@ -17,7 +17,10 @@ import io.chronik.log.segment.DamagedRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -42,6 +45,7 @@ class DeletedKeysTest {
         private final SimulatedDisk disk = new SimulatedDisk();
         private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
         private PartitionLog log = logs.open(SETTINGS);
+        private boolean tellsItsLevel = true;
 
         Replica(int id, long timestampMs) throws IOException {
             this.id = id;
@@ -81,12 +85,20 @@ class DeletedKeysTest {
         }
 
         void damageAroundTheValue() {
+            damageAround(2, 4);
+        }
+
+        void damageAround(long firstOffset, long lastOffset) {
             LogState state = (LogState) log.view();
-            for (long offset : List.of(2L, 4L)) {
+            Map<Long, Path> files = new HashMap<>();
+            for (long offset = firstOffset; offset <= lastOffset; offset++) {
                 try (LogSlice slice = state.read(offset, Long.MAX_VALUE, 0, true)) {
-                    disk.corrupt(state.segments().getFirst().file().path(), (int) slice.filePosition() + 40, 1);
+                    files.put(
+                            slice.filePosition(),
+                            state.segments().get(state.indexOf(offset)).file().path());
                 }
             }
+            files.forEach((position, file) -> disk.corrupt(file, position.intValue() + 40, 1));
             for (long offset = 0; offset < state.endOffset(); )
                 offset = log.view()
                         .verify(offset, Long.MAX_VALUE, 700, (_, _) -> {})
@@ -100,14 +112,17 @@ class DeletedKeysTest {
             assertThat(log.view().damage()).isEmpty();
         }
 
+        PatchSource asSource() {
+            return new PatchSource(id, Optional.of(log.view().compactionLevel()).filter(_ -> tellsItsLevel));
+        }
+
         void repairOne(Replica source, long nowMs) throws IOException {
             try (SegmentRepair repair =
                     log.repair().prepare(log.view().damage().getFirst()).orElseThrow()) {
                 for (DamagedRange range : repair.ranges()) {
                     for (long offset = range.fromOffset(); offset < range.toOffset(); ) {
                         Patch patch = Patch.read(source.log.view(), offset, range.toOffset(), 500);
-                        repair.onSuppliedBy(source.id);
-                        repair.add(patch);
+                        repair.add(patch, source.asSource());
                         offset = patch.toOffset();
                     }
                 }
@@ -185,7 +200,50 @@ class DeletedKeysTest {
     }
 
     @Test
-    void aWholeCopyEndsAlthoughNoSourceStays() throws IOException {
+    void sourcesThatDoNotFitAreNeverMixedHoweverOftenTheyTakeTurns() throws IOException {
+        // Given: the one has the segment with the value whenever that is copied, and the other all later ones.
+        Replica own = withoutTheKey(1, NOW_MS);
+        Replica less = new Replica(2, NOW_MS).grow();
+        Replica same = withoutTheKey(3, NOW_MS);
+        own.damageAroundTheValue();
+
+        // When
+        for (int attempt = 0; attempt < 50; attempt++)
+            own.repairOne(own.log.view().damagedFromOffset() <= 3 ? less : same, EXPIRY_MS);
+
+        // Then
+        assertThat(own.log.view().damaged()).isTrue();
+        own.repair(_ -> same, EXPIRY_MS + 600_000);
+        assertThat(own.recordsOfTheKey()).isEmpty();
+    }
+
+    @Test
+    void aPeerThatHasCompactedPastTheTombstoneSuppliesOnlyTheDamagedRange() throws IOException {
+        Replica own = withoutTheKey(1, NOW_MS);
+        Replica peer = new Replica(2, NOW_MS).compact(NOW_MS).grow();
+        own.damageAround(58, 63);
+
+        own.repairOne(peer, EXPIRY_MS);
+
+        assertThat(own.log.view().damage()).isEmpty();
+        assertThat(own.recordsOfTheKey()).containsExactly("tombstone");
+    }
+
+    @Test
+    void aSourceThatDoesNotTellItsLevelMayHaveRemovedWhateverItLacks() throws IOException {
+        Replica own = new Replica(1, NOW_MS).grow();
+        Replica older = withoutTheKey(2, NOW_MS);
+        older.tellsItsLevel = false;
+        own.damageAround(58, 63);
+
+        own.repair(_ -> older, EXPIRY_MS);
+
+        assertThat(own.recordsOfTheKey()).isEmpty();
+        assertThat(own.log.view().compactionLevel().purgedEndOffset()).isGreaterThan(61);
+    }
+
+    @Test
+    void aWholeCopyTakesSegmentsFromAllSourcesThatAreCompactedAlike() throws IOException {
         Replica own = withoutTheKey(1, NOW_MS);
         List<Replica> sources = List.of(new Replica(2, NOW_MS).grow(), new Replica(3, NOW_MS).grow());
         own.damageAroundTheValue();

@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -123,6 +124,11 @@ class SegmentRepairTest {
             log.repair().healCheckpoints();
         }
 
+        PatchSource asSource() {
+            return new PatchSource(
+                    System.identityHashCode(this), Optional.of(log.view().compactionLevel()));
+        }
+
         void repairFrom(Replica peer, long nowMs) throws IOException {
             scrub();
             for (int round = 0; round < 10 && log.view().damaged(); round++) {
@@ -131,7 +137,7 @@ class SegmentRepairTest {
                         for (long offset = Math.max(log.view().startOffset(), range.fromOffset());
                                 offset < range.toOffset(); ) {
                             Patch patch = Patch.read(peer.log.view(), offset, range.toOffset(), 500);
-                            repair.add(patch);
+                            repair.add(patch, peer.asSource());
                             offset = patch.toOffset();
                         }
                     }
@@ -747,7 +753,7 @@ class SegmentRepairTest {
 
         // When
         try (SegmentRepair repair = own.prepare()) {
-            repair.add(repair.readAgain(0, 2 * BATCHES));
+            repair.add(repair.readAgain(0, 2 * BATCHES), own.asSource());
             own.complete(repair, NOW_MS);
         }
 
@@ -939,7 +945,7 @@ class SegmentRepairTest {
 
         // When
         try (SegmentRepair repair = own.prepare()) {
-            repair.add(Patch.read(peer.log.view(), 5, 6, 0));
+            repair.add(Patch.read(peer.log.view(), 5, 6, 0), peer.asSource());
             own.complete(repair, NOW_MS);
         }
 

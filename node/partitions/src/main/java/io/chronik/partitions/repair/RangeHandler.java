@@ -15,6 +15,7 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -66,6 +67,7 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
                 intact,
                 Sameness.certainEpochAt(log, range.proofOffset()),
                 view.tiered(),
+                range.wantsLevel() ? Optional.of(view.levelAfterRead()) : Optional.empty(),
                 batches);
     }
 }

@@ -10,8 +10,10 @@ import org.apache.kafka.common.Uuid;
 
 /// Asks a replica for the first batches of [fromOffset, toOffset), and for its leader epoch at `proofOffset`.
 ///
-///     topicId uuid | partition int32 | fromOffset int64 | toOffset int64 | proofOffset int64
-record RangeRequest(Uuid topicId, int partition, long fromOffset, long toOffset, long proofOffset) {
+///     topicId uuid | partition int32 | fromOffset int64 | toOffset int64 | proofOffset int64 | wantsLevel int8
+///
+/// @param wantsLevel whether the sender can read a response with a compaction level. Older releases omit it.
+record RangeRequest(Uuid topicId, int partition, long fromOffset, long toOffset, long proofOffset, boolean wantsLevel) {
     static final Extension<RangeRequest, RangeCopy> EXTENSION = new Extension<>(
             Tags.PEER_REPAIR,
             "repairs",
@@ -25,10 +27,16 @@ record RangeRequest(Uuid topicId, int partition, long fromOffset, long toOffset,
         out.writeLong(fromOffset);
         out.writeLong(toOffset);
         out.writeLong(proofOffset);
+        out.writeBoolean(wantsLevel);
     }
 
     private static RangeRequest read(ByteBuffer in) {
         return new RangeRequest(
-                new Uuid(in.getLong(), in.getLong()), in.getInt(), in.getLong(), in.getLong(), in.getLong());
+                new Uuid(in.getLong(), in.getLong()),
+                in.getInt(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.hasRemaining() && in.get() != 0);
     }
 }

@@ -6,6 +6,7 @@ import io.chronik.log.read.LogView;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.repair.Patch;
+import io.chronik.log.repair.PatchSource;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,8 +35,8 @@ final class RangeSearch {
 
     sealed interface Result {}
 
-    /// @param supplier a node, which may be this one, or [#STORE]
-    record Found(Patch patch, int supplier) implements Result {}
+    /// @param source a node, which may be this one, or [#STORE]
+    record Found(Patch patch, PatchSource source) implements Result {}
 
     /// No source that has responded has anything below `nextOffset`.
     record Missing(long nextOffset, Reason reason) implements Result {}
@@ -94,7 +96,9 @@ final class RangeSearch {
     CompletableFuture<Result> run() {
         return askNext(state.replicas().stream()
                 .filter(node -> node != context.nodeId())
-                .sorted(Comparator.comparing(node -> !state.isr().contains(node)))
+                .sorted(Comparator.comparing(
+                                (Integer node) -> !repair.preferredSource().equals(OptionalInt.of(node)))
+                        .thenComparing(node -> !state.isr().contains(node)))
                 .iterator());
     }
 
@@ -105,26 +109,32 @@ final class RangeSearch {
                 .handleAsync(
                         (copy, failure) -> failure == null ? onResponse(node, copy) : onSilence(node),
                         context.diskReaders())
-                .thenCompose(patch -> patch.isEmpty() ? askNext(nodes) : found(patch.get(), node));
+                .thenCompose(
+                        found -> found.isEmpty() ? askNext(nodes) : CompletableFuture.completedFuture(found.get()));
     }
 
     /// Empty if the node runs a release that does not know the request.
     private CompletableFuture<Optional<RangeCopy>> ask(int node) {
         if (silent.contains(node)) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
         var request = new RangeRequest(
-                partition.id().topicId(), partition.id().partition(), fromOffset, toOffset, sameness.proofOffset());
+                partition.id().topicId(),
+                partition.id().partition(),
+                fromOffset,
+                toOffset,
+                sameness.proofOffset(),
+                true);
         return new PeerCall<>(RangeRequest.EXTENSION, PeerNetwork.Purpose.REPAIR, context.timeoutMs())
                 .exchange(context.peers(), node, request)
                 .thenApply(Reply::checked);
     }
 
-    private Optional<Patch> onSilence(int node) {
+    private Optional<Found> onSilence(int node) {
         silent.add(node);
         lowestStartOffset = 0;
         return missed(Reason.UNDECIDED);
     }
 
-    private Optional<Patch> onResponse(int node, Optional<RangeCopy> response) {
+    private Optional<Found> onResponse(int node, Optional<RangeCopy> response) {
         // A node that has not heard of the tiering yet must not take an upload for a deletion.
         long startOffset = response.filter(copy -> view.tiered() || !copy.tiered())
                 .map(RangeCopy::startOffset)
@@ -136,7 +146,7 @@ final class RangeSearch {
         RangeCopy copy = hasAllCommitted(node) ? response.get().committedTo(view.highWatermark()) : response.get();
         boolean areInSync = state.isr().contains(node) && state.isr().contains(context.nodeId());
         Patch patch = Patch.of(fromOffset, toOffset, (areInSync ? sameness.inOneHistory() : sameness).proven(copy));
-        if (!patch.isEmpty()) return Optional.of(patch);
+        if (!patch.isEmpty()) return Optional.of(new Found(patch, new PatchSource(node, copy.level())));
         boolean unproven = copy.intactOffset() <= fromOffset;
         if (!unproven) nextOffset = Math.min(nextOffset, copy.intactOffset());
         boolean lacks = unproven || copy.intactOffset() == RangeCopy.NOWHERE;
@@ -157,7 +167,7 @@ final class RangeSearch {
                 && state.isCandidate(node);
     }
 
-    private Optional<Patch> missed(Reason why) {
+    private Optional<Found> missed(Reason why) {
         if (why.compareTo(reason) > 0) reason = why;
         return Optional.empty();
     }
@@ -202,9 +212,10 @@ final class RangeSearch {
                     fromOffset,
                     -1,
                     false,
+                    Optional.empty(),
                     patch.batches());
             patch = Patch.of(fromOffset, end, sameness.proven(copy));
-            return patch.isEmpty() ? readAgain() : found(patch, STORE);
+            return patch.isEmpty() ? readAgain() : found(patch, new PatchSource(STORE, Optional.empty()));
         } catch (NotLoaded loading) {
             if (mayWait)
                 return context.withinTimeout(loading.ready())
@@ -229,7 +240,11 @@ final class RangeSearch {
         try {
             if (mayUseOwn) {
                 Patch own = repair.readAgain(fromOffset, nextOffset);
-                if (!own.isEmpty() && own.fromOffset() == fromOffset) return found(own, context.nodeId());
+                if (!own.isEmpty() && own.fromOffset() == fromOffset)
+                    return found(
+                            own,
+                            new PatchSource(
+                                    context.nodeId(), Optional.of(view.log().compactionLevel())));
                 if (!own.isEmpty()) nextOffset = own.fromOffset();
             }
             return CompletableFuture.completedFuture(new Missing(nextOffset, reason));
@@ -238,7 +253,7 @@ final class RangeSearch {
         }
     }
 
-    private static CompletableFuture<Result> found(Patch patch, int supplier) {
-        return CompletableFuture.completedFuture(new Found(patch, supplier));
+    private static CompletableFuture<Result> found(Patch patch, PatchSource source) {
+        return CompletableFuture.completedFuture(new Found(patch, source));
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.partitions.repair;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.repair.Patch;
+import io.chronik.log.repair.PatchSource;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.replication.Partition;
@@ -132,11 +133,10 @@ final class RepairRound {
     private long apply(SegmentRepair repair, DamagedRange range, long offset, RangeSearch.Result result)
             throws IOException {
         return switch (result) {
-            case RangeSearch.Found(Patch patch, int supplier) -> {
-                if (supplier != context.nodeId())
+            case RangeSearch.Found(Patch patch, PatchSource source) -> {
+                if (source.id() != context.nodeId())
                     transferredBytes.addAndGet(patch.batches().remaining());
-                repair.onSuppliedBy(supplier);
-                repair.add(patch);
+                repair.add(patch, source);
                 yield patch.toOffset();
             }
             case RangeSearch.Missing(long nextOffset, RangeSearch.Reason reason) -> {

@@ -30,7 +30,13 @@ final class LeaderResponses {
         MemoryRecords records = data.records() instanceof MemoryRecords some ? some : MemoryRecords.EMPTY;
         if (isOfLaterEpoch(records, point.leaderEpoch()))
             return new FetchResult.Failed(id, Errors.NOT_LEADER_OR_FOLLOWER);
-        return new FetchResult.Records(id, records, data.highWatermark(), LogStartField.in(data));
+        return new FetchResult.Records(
+                id,
+                records,
+                data.highWatermark(),
+                LogStartField.in(data),
+                CompactionFields.levelIn(data),
+                CompactionFields.limitIn(data));
     }
 
     /// A leader that was deposed during a sendfile may have sent records that it wrote to the same file later, as a

@@ -1,6 +1,8 @@
 package io.chronik.partitions.replica;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.replication.FetchPoint;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.PartitionView;
@@ -40,7 +42,8 @@ final class PartitionFetch {
                 requested.currentLeaderEpoch(),
                 requested.fetchOffset(),
                 requested.lastFetchedEpoch(),
-                requested.logStartOffset());
+                requested.logStartOffset(),
+                CompactionFields.settledOffsetIn(requested));
         this.maxBytes = requested.partitionMaxBytes();
         this.highWatermark = requested.highWatermark();
     }
@@ -89,10 +92,14 @@ final class PartitionFetch {
         };
     }
 
-    /// A response without records.
+    /// A response without records. Call it after they were read.
     PartitionData from(PartitionView view) {
-        return LogStartField.add(new PartitionData(), view.localStart())
-                .setPartitionIndex(watched.key().partition())
+        PartitionData response = LogStartField.add(new PartitionData(), view.localStart());
+        CompactionLevel level = view.levelAfterRead();
+        if (level.reachesBeyond(position.fetchOffset())) CompactionFields.add(response, level);
+        if (position.settledOffset() != FetchPoint.NO_REPORT)
+            CompactionFields.add(response, watched.partition().compaction().limitForFollowers());
+        return response.setPartitionIndex(watched.key().partition())
                 .setHighWatermark(view.highWatermark())
                 .setLastStableOffset(view.lastStableOffset())
                 .setRecords(MemoryRecords.EMPTY);

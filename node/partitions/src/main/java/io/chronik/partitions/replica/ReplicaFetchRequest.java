@@ -51,7 +51,7 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
             var point = fetch.point();
             topics.computeIfAbsent(key.topicId(), id -> new FetchTopic().setTopicId(id))
                     .partitions()
-                    .add(new FetchPartition()
+                    .add(CompactionFields.withSettledOffset(new FetchPartition(), point.settledOffset())
                             .setPartition(key.partition())
                             .setCurrentLeaderEpoch(point.leaderEpoch())
                             .setFetchOffset(point.fetchOffset())

@@ -12,6 +12,7 @@ import io.chronik.log.config.LogSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,8 +50,8 @@ class SamenessTest {
         ByteBuffer batch = Batches.of(1, "v").buffer();
         BatchHeader.assign(batch, 1, epoch);
         var codec = RangeRequest.EXTENSION.responses();
-        RangeCopy copy = codec.read(
-                codec.write(new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, batch)));
+        RangeCopy copy = codec.read(codec.write(
+                new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, Optional.empty(), batch)));
 
         // When
         ByteBuffer proven = new Sameness(log.view(), 2, ownCommitted, uncleanEpoch).proven(copy);

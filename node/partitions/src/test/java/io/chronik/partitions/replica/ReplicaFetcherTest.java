@@ -114,7 +114,7 @@ class ReplicaFetcherTest {
     }
 
     private static FetchPoint point(long fetchId, long offset) {
-        return new FetchPoint(fetchId, LEADER, 1, offset, -1, 0, 0);
+        return new FetchPoint(fetchId, LEADER, 1, offset, -1, 0, 0, FetchPoint.NO_REPORT);
     }
 
     /// As the partition itself asks.

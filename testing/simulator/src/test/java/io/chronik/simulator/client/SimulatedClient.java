@@ -47,6 +47,7 @@ public final class SimulatedClient {
     private SimulatedNetwork.Connection requests;
     private SimulatedNetwork.Connection answers;
     private byte[] lastAcked = {};
+    private int ackedWhenAway;
     private int connections;
     private int number;
     private int nextSequence;
@@ -69,6 +70,10 @@ public final class SimulatedClient {
 
     public void start() {
         cluster.time().afterUs(chance.between(0, pauseMs * 1_000L), this::tick);
+    }
+
+    public void speedUp() {
+        pauseMs = Math.min(pauseMs, 10);
     }
 
     public void slowDown() {
@@ -104,7 +109,8 @@ public final class SimulatedClient {
     private void tick() {
         if (stopped) return;
         // A leader that knows nothing of a producer takes any of its batches for the first.
-        if (inFlight.size() < (acked.isEmpty() ? 1 : window)
+        if (cluster.workload().isAway()) ackedWhenAway = acked.size();
+        else if (inFlight.size() < (acked.size() == ackedWhenAway ? 1 : window)
                 && !failed
                 && cluster.workload().wantsMore()) sendNext();
         cluster.time().afterUs(chance.between(500, pauseMs * 2_000L), this::tick);

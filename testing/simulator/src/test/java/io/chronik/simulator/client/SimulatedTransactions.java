@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -18,7 +19,7 @@ public final class SimulatedTransactions {
     private final List<TransactionalId> ids = new ArrayList<>();
     private final List<SimulatedTransaction> all = new ArrayList<>();
     private final Map<Place, SimulatedTransaction.Sent> sent = new HashMap<>();
-    private int producers;
+    private final List<TransactionalProducer> producers = new ArrayList<>();
 
     /// Where a batch belongs: no other one may have the same.
     private record Place(int partition, long producerId, short epoch, int sequence) {}
@@ -37,8 +38,13 @@ public final class SimulatedTransactions {
         return ids;
     }
 
-    int newProducer() {
-        return producers++;
+    TransactionalProducer newProducer(IntFunction<TransactionalProducer> byNumber) {
+        producers.add(byNumber.apply(producers.size()));
+        return producers.getLast();
+    }
+
+    public boolean hasBatchesInFlight() {
+        return producers.stream().anyMatch(TransactionalProducer::hasBatchesInFlight);
     }
 
     public int committedCount() {

@@ -34,12 +34,9 @@ public final class TransactionalId {
     /// A fault of its own now and then.
     private TransactionalProducer next() {
         boolean raising = cluster.topics().raisesEpochs() && chance.percent(70);
-        return new TransactionalProducer(
-                cluster.transactions().newProducer(),
-                this,
-                cluster,
-                new SeededRandom(chance.random().nextLong(), id),
-                raising);
+        SeededRandom own = new SeededRandom(chance.random().nextLong(), id);
+        return cluster.transactions()
+                .newProducer(number -> new TransactionalProducer(number, this, cluster, own, raising));
     }
 
     String id() {

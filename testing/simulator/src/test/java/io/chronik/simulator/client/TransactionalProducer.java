@@ -90,6 +90,10 @@ final class TransactionalProducer {
         return !over && transaction != null;
     }
 
+    boolean hasBatchesInFlight() {
+        return !writes.values().stream().allMatch(PartitionWrites::isIdle);
+    }
+
     /// The application has ended, or has forgotten it.
     void end() {
         over = true;
@@ -171,7 +175,8 @@ final class TransactionalProducer {
         else if (steps.isEmpty()) flush();
         else
             cluster.time().afterUs(chance.between(0, 8_000), () -> {
-                if (!over && !failed && !steps.isEmpty()) steps.remove().run();
+                if (!over && !failed && !steps.isEmpty() && !cluster.workload().isAway())
+                    steps.remove().run();
                 else step();
             });
     }

@@ -11,6 +11,11 @@ public interface Workload {
         return true;
     }
 
+    /// While this is true, no producer sends anything new, even in the middle of a transaction.
+    default boolean isAway() {
+        return false;
+    }
+
     /// The records of a batch, with the values of `plain`.
     default SimpleRecord[] shape(SimpleRecord[] plain) {
         return plain;

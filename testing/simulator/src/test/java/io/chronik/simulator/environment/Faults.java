@@ -26,7 +26,8 @@ public record Faults(
         int reassignMs,
         int configureMs,
         int deleteRecordsMs) {
-    public static Faults of(SeededRandom chance) {
+    /// @param rarity how many times longer than usual the periods are
+    public static Faults of(SeededRandom chance, int rarity) {
         return new Faults(
                 chance.percent(50) ? 0 : chance.between(1, 60) / 10.0,
                 chance.percent(40) ? 0 : chance.between(1, 150) / 10.0,
@@ -38,19 +39,19 @@ public record Faults(
                 chance.percent(60) ? 0 : chance.between(10, 70),
                 chance.percent(60) ? 0 : chance.between(10, 60),
                 (int) (chance.percent(50) ? chance.between(5, 40) : chance.between(50, 200)),
-                period(chance, 40, 200, 1_500),
-                period(chance, 60, 150, 1_500),
-                period(chance, 20, 300, 1_500),
-                period(chance, 10, 700, 2_500),
-                period(chance, 20, 200, 1_500),
-                period(chance, 30, 200, 1_000),
-                period(chance, 40, 100, 1_000),
-                period(chance, 60, 40, 600),
-                period(chance, 40, 100, 1_000),
-                period(chance, 50, 50, 800),
-                period(chance, 30, 200, 1_500),
-                period(chance, 20, 100, 800),
-                period(chance, 30, 100, 800));
+                rarity * period(chance, 40, 200, 1_500),
+                rarity * period(chance, 60, 150, 1_500),
+                rarity * period(chance, 20, 300, 1_500),
+                rarity * period(chance, 10, 700, 2_500),
+                rarity * period(chance, 20, 200, 1_500),
+                rarity * period(chance, 30, 200, 1_000),
+                rarity * period(chance, 40, 100, 1_000),
+                rarity * period(chance, 60, 40, 600),
+                rarity * period(chance, 40, 100, 1_000),
+                rarity * period(chance, 50, 50, 800),
+                rarity * period(chance, 30, 200, 1_500),
+                rarity * period(chance, 20, 100, 800),
+                rarity * period(chance, 30, 100, 800));
     }
 
     private static int period(SeededRandom chance, int percent, int low, int high) {

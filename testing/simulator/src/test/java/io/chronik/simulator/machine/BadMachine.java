@@ -66,7 +66,8 @@ public final class BadMachine {
     }
 
     public boolean has(String name) {
-        if (!exists()) return false;
+        // The nodes would take each step of the calendar for a wrong clock.
+        if (!exists() || (name.equals(WrongClock.NAME) && cluster.ages())) return false;
         return ONLY.isEmpty()
                 ? new SeededRandom(seed, "has " + name).percent(PERCENT_OF_SEEDS)
                 : List.of(ONLY.split(",", -1)).contains(name);

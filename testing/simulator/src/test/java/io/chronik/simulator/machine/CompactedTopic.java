@@ -51,7 +51,7 @@ record CompactedTopic(BadMachine machine, SeededRandom chance) implements Machin
     private void prepare(SimulatedProcess process, Partition partition) {
         long endOffset = partition.view().log().current().sealedEndOffset();
         if (machine.cluster().clients().stream().anyMatch(client -> client.needsFrom(INDEX) < endOffset)) return;
-        partition.prepareCompaction().ifPresent(compaction -> {
+        partition.compaction().prepare(Long.MAX_VALUE).ifPresent(compaction -> {
             machine.cluster().oracle().onCompacting(INDEX, endOffset);
             process.afterMs(chance.between(0, 10), () -> {
                 compaction.run();
@@ -63,7 +63,9 @@ record CompactedTopic(BadMachine machine, SeededRandom chance) implements Machin
     private void complete(Partition partition, Compaction compaction) {
         try {
             machine.cluster()
-                    .trace("%s: compaction saves %d bytes", partition.id(), partition.completeCompaction(compaction));
+                    .trace(
+                            "%s: compaction saves %d bytes",
+                            partition.id(), partition.compaction().complete(compaction));
             // A segment that a failed append has rolled was not published as sealed.
             machine.cluster()
                     .oracle()

@@ -168,7 +168,7 @@ class AimedMutantsTest {
                         mutant(
                                 "a repair mixes two compactions",
                                 "DamageRepair",
-                                "!done.mayMixCompactions(nowMs)",
+                                "!done.mayMixCompactions(log.compaction().state().level())",
                                 "true"),
                         REPAIR,
                         "aPeerThatHasDroppedATombstoneDoesNotBringItsKeyBack"),

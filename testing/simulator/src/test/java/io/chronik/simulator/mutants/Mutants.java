@@ -55,13 +55,13 @@ final class Mutants {
                 mutant(
                         "a replica joins below the high watermark",
                         "ReplicaProgress",
-                        "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
-                        "return follower.durableEnd >= 0;"),
+                        "return follower.durableEnd >= highWatermark && follower.reachedMs",
+                        "return follower.reachedMs"),
                 mutant(
-                        "a replica joins below the beginning of the leader's epoch",
+                        "a replica joins at a high watermark that is stale",
                         "ReplicaProgress",
-                        "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
-                        "return follower.durableEnd >= highWatermark;",
+                        "follower.reachedMs >= sinceMs;",
+                        "follower.fetchedMs >= sinceMs;",
                         209L),
                 mutant("the first fetch does not wait for a sync", "Following", """
                     void begin() {

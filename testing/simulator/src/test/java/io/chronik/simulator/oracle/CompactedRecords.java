@@ -1,39 +1,129 @@
 package io.chronik.simulator.oracle;
 
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Replica;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/// The committed records of a compacted partition. A replica may lack one only if a later one has its key.
+/// The committed records of a compacted partition, with the outcome of each transaction.
+///
+/// - K1: every record of a replica is the one that was committed at its offset.
+/// - K2: from any replica that serves reads, a `read_committed` consumer gets the latest value of each key, no key
+///   that is deleted, and no record of an aborted transaction.
 final class CompactedRecords {
-    private final Map<Long, SimpleRecord> byOffset = new HashMap<>();
-    private final Map<ByteBuffer, Long> newest = new HashMap<>();
+    private final NavigableMap<Long, SimpleRecord> byOffset = new TreeMap<>();
+    private final Set<Long> aborted = new HashSet<>();
+    /// By producer id, the offsets in its open transaction.
+    private final Map<Long, List<Long>> open = new HashMap<>();
+    /// By replica, what it looked like at its last check.
+    private final Map<String, String> checked = new HashMap<>();
 
     void onCommitted(RecordBatch batch) {
         for (var record : batch) {
+            if (batch.isControlBatch()) {
+                List<Long> ended = open.remove(batch.producerId());
+                if (ended != null && ControlRecordType.parse(record.key()) == ControlRecordType.ABORT)
+                    aborted.addAll(ended);
+                continue;
+            }
             byOffset.put(record.offset(), new SimpleRecord(record));
-            newest.put(record.key(), record.offset());
+            if (batch.isTransactional())
+                open.computeIfAbsent(batch.producerId(), _ -> new ArrayList<>()).add(record.offset());
         }
     }
 
-    void check(Replica replica, LogView log) {
-        Set<Long> missing = new TreeSet<>(newest.values()).tailSet(log.startOffset(), true);
-        for (Batch batch : Oracle.read(log, log.startOffset(), log.endOffset())) {
+    /// Checks a replica when it begins to serve, and after each compaction. Some replica has been compacted below
+    /// `compactedOffset`, so the log cannot be judged without all of that part.
+    void afterEvent(Replica replica, long compactedOffset) {
+        PartitionView view = replica.partition().view();
+        boolean serves = view.assignment().isr().contains(replica.node().id());
+        if (!serves || view.log().damaged() || stableEndOffset(view) < compactedOffset) return;
+        String now = view.leaderEpoch() + " " + view.log().cleanEndOffset();
+        if (now.equals(checked.put(replica.toString(), now))) return;
+        try {
+            check(replica);
+        } catch (LogDamaged consumersWait) {
+            checked.remove(replica.toString());
+        }
+    }
+
+    void check(Replica replica) {
+        PartitionView view = replica.partition().view();
+        long endOffset = Math.max(view.log().startOffset(), stableEndOffset(view));
+        Set<Long> served = new TreeSet<>(read(replica, view.log(), endOffset));
+        if (view.log().damaged()) return;
+        Map<ByteBuffer, Long> latest = new HashMap<>();
+        byOffset.subMap(view.log().startOffset(), endOffset).forEach((offset, record) -> {
+            if (!aborted.contains(offset)) apply(offset, record, latest);
+        });
+        Set<Long> lacking = new TreeSet<>(latest.values());
+        lacking.removeAll(served);
+        served.removeAll(latest.values());
+        Oracle.check(
+                lacking.isEmpty() && served.isEmpty(),
+                "K2: %s lacks the latest values at %s, and has deleted or replaced ones at %s",
+                replica,
+                lacking,
+                served);
+    }
+
+    /// A log that was just opened also knows the markers that are not committed yet.
+    private long stableEndOffset(PartitionView view) {
+        return open.values().stream().mapToLong(List::getFirst).reduce(view.lastStableOffset(), Math::min);
+    }
+
+    static void checkErased(Replica replica, long horizonMs) {
+        LogView log = replica.partition().view().log();
+        for (Batch batch : Oracle.read(log, log.startOffset(), log.cleanEndOffset())) {
+            RecordBatch stored = Oracle.records(log, batch).firstBatch();
+            if (stored.isControlBatch() || stored.deleteHorizonMs().orElse(Long.MAX_VALUE) > horizonMs) continue;
+            for (var record : stored)
+                Oracle.check(record.hasValue(), "K3: %s still has the tombstone at %d", replica, record.offset());
+        }
+    }
+
+    /// The offsets of the values that a consumer ends up with.
+    private List<Long> read(Replica replica, LogView log, long endOffset) {
+        var ahead = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        ahead.addAll(log.aborted(log.startOffset(), endOffset));
+        Set<Long> aborting = new HashSet<>();
+        Map<ByteBuffer, Long> latest = new HashMap<>();
+        for (Batch batch : Oracle.read(log, log.startOffset(), endOffset)) {
+            while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset())
+                aborting.add(ahead.remove().producerId());
+            if (batch.kind() == Batch.Kind.ABORT) aborting.remove(batch.producerId());
+            if (batch.endsTransaction()) continue;
+            boolean isHidden = batch.kind() == Batch.Kind.IN_TRANSACTION && aborting.contains(batch.producerId());
             for (var record : Oracle.records(log, batch).records()) {
-                Oracle.check(
-                        new SimpleRecord(record).equals(byOffset.get(record.offset())),
-                        "O9: %s has another record at %d",
-                        replica,
-                        record.offset());
-                missing.remove(record.offset());
+                long offset = record.offset();
+                SimpleRecord found = new SimpleRecord(record);
+                Oracle.check(found.equals(byOffset.get(offset)), "K1: %s has another record at %d", replica, offset);
+                if (isHidden || offset < log.startOffset()) continue;
+                Oracle.check(!aborted.contains(offset), "K2: %s serves the aborted record at %d", replica, offset);
+                apply(offset, found, latest);
             }
         }
-        Oracle.check(missing.isEmpty(), "O9: %s lacks the newest records of their keys at %s", replica, missing);
+        return List.copyOf(latest.values());
+    }
+
+    private static void apply(long offset, SimpleRecord record, Map<ByteBuffer, Long> latest) {
+        if (record.value() == null) latest.remove(record.key());
+        else latest.put(record.key(), offset);
     }
 }

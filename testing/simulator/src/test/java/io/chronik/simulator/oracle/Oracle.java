@@ -124,6 +124,10 @@ public final class Oracle {
         of(partition).compactedOffset = Math.max(of(partition).compactedOffset, endOffset);
     }
 
+    long compactedOffset(int partition) {
+        return of(partition).compactedOffset;
+    }
+
     private OfPartition of(int partition) {
         return partitions.computeIfAbsent(partition, OfPartition::new);
     }
@@ -195,6 +199,7 @@ public final class Oracle {
             onHighWatermark(replica, partition, view, before);
         }
         if (hasTransactions()) transactions.afterEvent(replica, view);
+        if (partition.compacted != null) partition.compacted.afterEvent(replica, partition.compactedOffset);
     }
 
     private boolean hasTransactions() {
@@ -479,7 +484,7 @@ public final class Oracle {
                     log.endOffset(),
                     partition.committed.endOffset());
             checkServed(replica, partition, log, log.startOffset(), log.endOffset());
-            if (partition.compacted != null) partition.compacted.check(replica, log);
+            if (partition.compacted != null) partition.compacted.check(replica);
             for (Batch batch : all) {
                 check(
                         partition.on(member).holds(batch) || cluster.faults().journal(),
@@ -487,6 +492,16 @@ public final class Oracle {
                         replica,
                         batch);
             }
+        }
+    }
+
+    /// No running replica has a tombstone whose delete horizon is at or before `horizonMs`.
+    public void checkErased(long horizonMs) {
+        for (SimulatedNode node : cluster.nodes()) {
+            for (int index : partitions.keySet())
+                node.running()
+                        .flatMap(running -> running.replica(index))
+                        .ifPresent(replica -> CompactedRecords.checkErased(replica, horizonMs));
         }
     }
 

@@ -258,7 +258,9 @@ final class TransactionOracle {
     }
 
     /// By the rule of consumers.
-    private void checkReading(Replica replica, OfPartition partition, LogView log, long from, long to) {
+    private void checkReading(Replica replica, OfPartition partition, LogView log, long fromOffset, long to) {
+        // `CompactedRecords` checks what is below.
+        long from = Math.max(fromOffset, cluster.oracle().compactedOffset(replica.partitionIndex()));
         if (from >= to) return;
         PriorityQueue<AbortedTransaction> ahead =
                 new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 record FileKind(String name, String group) {
     private static final String OF_LOG =
             "(N\\.(log|index|timeindex|txnindex)|(start-)?producers\\.snapshot|partition\\.metadata"
-                    + "|(leader-epoch|log-start-offset|cleaner-offset|recovery-point)-checkpoint(\\.closed)?)";
+                    + "|(leader-epoch|log-start-offset|cleaner-offset|cleaner-state|recovery-point)-checkpoint(\\.closed)?)";
 
     /// Files that are being written or deleted, and those that are only kept for inspection.
     private static final Pattern NEVER_READ =

@@ -1,0 +1,69 @@
+package io.chronik.log.checkpoint;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a log stores about its compactions.
+///
+/// @param cleanEndOffset batches may have been rewritten or removed below it
+public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpiry firstExpiry) {
+    public static final CleanerState NONE = new CleanerState(0, CompactionLevel.NONE, FirstExpiry.NONE);
+
+    /// The tombstone in the compacted part that expires first, at `horizonMs`. Its batch ends at `endOffset`.
+    public record FirstExpiry(long endOffset, long horizonMs) {
+        public static final FirstExpiry NONE = new FirstExpiry(Long.MAX_VALUE, Long.MAX_VALUE);
+        /// The next compaction looks for expired tombstones, but none is started for that.
+        static final FirstExpiry UNKNOWN = new FirstExpiry(Long.MAX_VALUE, 0);
+
+        public static FirstExpiry anywhereBelow(long endOffset) {
+            return new FirstExpiry(endOffset, 0);
+        }
+    }
+
+    /// For a log of which only the cleaner offset is known, because an older release wrote it or a file is lost.
+    public static CleanerState assumed(long cleanEndOffset) {
+        return cleanEndOffset == 0
+                ? NONE
+                : new CleanerState(
+                        cleanEndOffset, new CompactionLevel(cleanEndOffset, cleanEndOffset), FirstExpiry.UNKNOWN);
+    }
+
+    /// The next compaction maps the keys from here on.
+    public long firstDirtyOffset() {
+        return Math.min(cleanEndOffset, level.dedupedEndOffset());
+    }
+
+    /// After the log has got batches of another one, and so has the level `next`.
+    public CleanerState withCopied(CompactionLevel next) {
+        long cleanEnd = Math.max(cleanEndOffset, next.purgedEndOffset());
+        return new CleanerState(cleanEnd, next, cleanEnd == 0 ? firstExpiry : FirstExpiry.anywhereBelow(cleanEnd));
+    }
+
+    /// For a log whose offsets from `endOffset` on get other records.
+    public CleanerState below(long endOffset) {
+        return new CleanerState(Math.min(cleanEndOffset, endOffset), level.below(endOffset), firstExpiry);
+    }
+
+    /// The cleaner offset comes first, where older releases expect it.
+    public List<String> words() {
+        return Stream.of(
+                        cleanEndOffset,
+                        level.purgedEndOffset(),
+                        level.dedupedEndOffset(),
+                        firstExpiry.endOffset,
+                        firstExpiry.horizonMs)
+                .map(String::valueOf)
+                .toList();
+    }
+
+    /// An older release wrote only the first of the [#words].
+    public static CleanerState parse(List<String> words) {
+        long[] numbers = words.stream().mapToLong(Long::parseLong).toArray();
+        return numbers.length == 1
+                ? assumed(numbers[0])
+                : new CleanerState(
+                        numbers[0],
+                        new CompactionLevel(numbers[1], numbers[2]),
+                        new FirstExpiry(numbers[3], numbers[4]));
+    }
+}

@@ -1,0 +1,9 @@
+package io.chronik.replication;
+
+/// Why a follower's log cannot be continued.
+public enum DeadEnd {
+    /// It ends below the leader's log start offset, with records that have not expired here.
+    BELOW_LEADERS_START,
+    /// The leader has removed tombstones or transaction markers that it never got.
+    MISSED_TOMBSTONES
+}

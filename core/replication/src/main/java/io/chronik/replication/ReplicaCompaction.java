@@ -1,0 +1,77 @@
+package io.chronik.replication;
+
+import io.chronik.log.LogCompaction;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.PurgeLimit;
+import io.chronik.log.cleaner.SettledOffset;
+import io.chronik.log.read.LogView;
+import java.util.Optional;
+
+/// The compactions of one replica, and its part in the agreement on when tombstones and transaction markers go
+/// (`docs/design/log.md`). Each follower reports how far it is compacted in a fetch, and the leader responds with the
+/// lowest offset of all. Used on the partition's lane, except where noted.
+public final class ReplicaCompaction {
+    /// A follower reports at most this often within `delete.retention.ms`.
+    private static final int REPORTS_PER_RETENTION = 16;
+
+    private final ReplicaState replica;
+    private final SettledOffset settled = new SettledOffset();
+    private volatile PurgeLimit forFollowers = PurgeLimit.NOTHING;
+
+    ReplicaCompaction(ReplicaState replica) {
+        this.replica = replica;
+    }
+
+    /// What the leader responds to a report. Any thread.
+    public PurgeLimit limitForFollowers() {
+        return forFollowers;
+    }
+
+    /// See [LogCompaction#dueEndOffset]. Call it regularly, because it also keeps the agreement going.
+    public long dueEndOffset() {
+        if (!mayCompact()) return 0;
+        long nowMs = replica.wallClock.retentionNowMs();
+        updateLimit(nowMs);
+        return replica.log.compaction().dueEndOffset(replica.highWatermark(), nowMs);
+    }
+
+    /// Prepares a compaction if one is due. It leaves the records from `keptOffset` on alone. The caller runs it on a
+    /// background thread and passes it to [#complete].
+    public Optional<Compaction> prepare(long keptOffset) {
+        if (!mayCompact()) return Optional.empty();
+        long nowMs = replica.wallClock.retentionNowMs();
+        updateLimit(nowMs);
+        return replica.log.compaction().prepare(replica.highWatermark(), keptOffset, nowMs);
+    }
+
+    /// Applies a finished compaction, and returns the bytes saved.
+    public long complete(Compaction compaction) {
+        if (replica.isClosed()) return 0;
+        long savedBytes = replica.log.compaction().complete(compaction);
+        replica.publish();
+        return savedBytes;
+    }
+
+    /// A compaction sets the time at which tombstones expire.
+    private boolean mayCompact() {
+        return !replica.isClosed() && replica.log.compaction().isEnabled() && !replica.wallClock.isInDoubt();
+    }
+
+    private void updateLimit(long nowMs) {
+        LogView log = replica.log.view();
+        long retentionMs = replica.log.compaction().deleteRetentionMs();
+        long compactedOffset = Math.max(log.compactionLevel().dedupedEndOffset(), log.startOffset());
+        long ownOffset = settled.at(Math.min(compactedOffset, log.endOffset()), retentionMs, nowMs);
+        PurgeLimit limit = PurgeLimit.NOTHING;
+        if (replica.assignment().replicas().size() == 1) limit = PurgeLimit.UNLIMITED;
+        else if (replica.role() instanceof Leading leading) {
+            limit = leading.purgeLimit(ownOffset);
+            long wantedOffset = Math.min(ownOffset, log.compactionLevel().dedupedEndOffset());
+            forFollowers = new PurgeLimit(limit.agreedEndOffset(), Long.MAX_VALUE, wantedOffset);
+        } else if (replica.role() instanceof Following following) {
+            if (log.sizeBytes() > 0) following.reportSettled(ownOffset, retentionMs / REPORTS_PER_RETENTION, nowMs);
+            limit = following.purgeLimit();
+        }
+        replica.log.compaction().setLimit(limit);
+    }
+}

@@ -1,0 +1,28 @@
+package io.chronik.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.chronik.simulator.machine.BadMachine;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Runs `-Dsim.absence.seeds` seeds from `-Dsim.absence.first` on.
+@Tag("simulation")
+class AbsenceSimulationTest {
+    private static final int SEEDS = Integer.getInteger("sim.absence.seeds", 120);
+    private static final long FIRST = Long.getLong("sim.absence.first", 0);
+
+    @Test
+    void everyReplicaHasTheLatestValuesAndOutcomesAfterMonthsWithLongAbsences() {
+        List<AbsenceSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(seed -> AbsenceSimulation.run(BadMachine.mixed(FIRST, seed)))
+                .toList();
+
+        assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");
+        assertThat(results).anyMatch(result -> result.days() > 120 && result.longestAbsenceDays() > 30);
+    }
+}
