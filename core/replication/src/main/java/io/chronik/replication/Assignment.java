@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.replication.fetch.FetchResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.replication.fetch.Dispute;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

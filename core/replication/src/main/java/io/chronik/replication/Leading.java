@@ -10,6 +10,8 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition.CoordinatorAppendResult;
+import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.fetch.FollowerPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

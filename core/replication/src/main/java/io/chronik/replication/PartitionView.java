@@ -4,6 +4,7 @@ import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
+import io.chronik.replication.fetch.Dispute;
 import java.util.Optional;
 
 /// The immutable state of a replica, which its lane publishes after each change for other threads.

@@ -7,6 +7,7 @@ import io.chronik.log.cleaner.Uploaded;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
+import io.chronik.replication.fetch.DeadEnd;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
+import io.chronik.replication.fetch.FollowerPosition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.replication.fetch.FetchPoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;

@@ -9,6 +9,8 @@ import io.chronik.log.config.LogSettings.SegmentSettings;
 import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.replication.fetch.FetchResult;
+import io.chronik.replication.fetch.FollowerPosition;
 import java.util.List;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;

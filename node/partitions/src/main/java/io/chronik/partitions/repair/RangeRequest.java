@@ -27,7 +27,7 @@ record RangeRequest(Uuid topicId, int partition, long fromOffset, long toOffset,
         out.writeLong(fromOffset);
         out.writeLong(toOffset);
         out.writeLong(proofOffset);
-        out.writeBoolean(wantsLevel);
+        if (wantsLevel) out.writeBoolean(true);
     }
 
     private static RangeRequest read(ByteBuffer in) {

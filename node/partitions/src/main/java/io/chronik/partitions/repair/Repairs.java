@@ -152,6 +152,13 @@ public final class Repairs {
         return request.skipped;
     }
 
+    /// Replaces a replica that has missed tombstones or transaction markers. It counts as one range.
+    public void copyOutdated(Partition partition) {
+        foundCount.incrementAndGet();
+        repairedCount.incrementAndGet();
+        context.registry.copyOutdated(partition);
+    }
+
     private Entry entryOf(Partition partition) {
         return entries.computeIfAbsent(partition, _ -> new Entry(partition, context.lane.nowMs()));
     }

@@ -3,7 +3,7 @@ package io.chronik.partitions.replica;
 import io.chronik.base.Tags;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.cleaner.PurgeLimit;
-import io.chronik.replication.FetchPoint;
+import io.chronik.replication.fetch.FetchPoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.partitions.replica;
 
-import io.chronik.replication.FetchPoint;
-import io.chronik.replication.FetchResult;
+import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.fetch.FetchResult;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;

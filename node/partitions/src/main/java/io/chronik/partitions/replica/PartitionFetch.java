@@ -2,10 +2,10 @@ package io.chronik.partitions.replica;
 
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
-import io.chronik.replication.FetchPoint;
 import io.chronik.replication.FollowerCheck;
-import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.fetch.FollowerPosition;
 import java.util.Optional;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;

@@ -1,7 +1,7 @@
 package io.chronik.partitions.replica;
 
-import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Partition;
+import io.chronik.replication.fetch.FetchPoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

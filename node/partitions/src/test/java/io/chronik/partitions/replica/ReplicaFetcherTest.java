@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Wakeups;
 import io.chronik.net.peer.PeerConnection;
-import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Partition;
+import io.chronik.replication.fetch.FetchPoint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

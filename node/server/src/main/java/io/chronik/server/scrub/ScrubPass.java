@@ -13,12 +13,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ final class ScrubPass {
     private final int nodeId;
     private final PartitionRegistry registry;
     private final ReplicaComparison comparison;
+    private final ReplicaKeys keys;
     private final NavigableMap<String, TopicIdPartition> remaining = new TreeMap<>();
     private final List<ScrubStatus.Damage> disputes = new CopyOnWriteArrayList<>();
     private final Set<TopicIdPartition> unreadable = ConcurrentHashMap.newKeySet();
@@ -44,8 +47,13 @@ final class ScrubPass {
     private long endOffset = Long.MAX_VALUE;
 
     private int failures;
+    /// Set while the current replica, which has been read, is compared by its keys in `keysEpoch`.
+    private @Nullable KeyComparison byKeys;
 
-    ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ScrubState from) {
+    private int keysEpoch;
+
+    ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ReplicaKeys keys, ScrubState from) {
+        this.keys = keys;
         this.nodeId = nodeId;
         this.registry = registry;
         this.comparison = comparison;
@@ -65,7 +73,7 @@ final class ScrubPass {
 
     /// Whether the last step must be repeated after a pause.
     boolean isRetrying() {
-        return failures > 0;
+        return failures > 0 || (byKeys != null && byKeys.isStalled());
     }
 
     ScrubState position(ScrubState state) {
@@ -75,6 +83,7 @@ final class ScrubPass {
     /// Returns the bytes that it has read.
     long step() {
         TopicIdPartition id = remaining.firstEntry().getValue();
+        if (byKeys != null) return compareKeys(id, byKeys);
         long bytes = 0;
         try {
             Partition partition = registry.find(id).orElse(null);
@@ -90,14 +99,55 @@ final class ScrubPass {
                 unreadable.add(id);
             }
         }
-        if (offset >= endOffset || failures == MAX_ATTEMPTS) {
-            remaining.pollFirstEntry();
-            offset = 0;
-            endOffset = Long.MAX_VALUE;
-            failures = 0;
-        }
+        if (failures == MAX_ATTEMPTS || (offset >= endOffset && !beginKeys(id))) nextReplica();
         doneBytes.addAndGet(bytes);
         return bytes;
+    }
+
+    private void nextReplica() {
+        remaining.pollFirstEntry();
+        offset = 0;
+        endOffset = Long.MAX_VALUE;
+        failures = 0;
+        byKeys = null;
+    }
+
+    /// Returns whether this node leads the partition, and some replica of it is compacted.
+    private boolean beginKeys(TopicIdPartition id) {
+        PartitionView view = registry.find(id).map(Partition::view).orElse(null);
+        if (view == null || !view.leading() || view.assignment().isr().size() < 2) return false;
+        keysEpoch = view.leaderEpoch();
+        byKeys = keys.begin(id, view).filter(begun -> begun.verdict().isEmpty()).orElse(null);
+        return byKeys != null;
+    }
+
+    private long compareKeys(TopicIdPartition id, KeyComparison running) {
+        Optional<KeyPage> page = keys.page(id, keysEpoch, running.wanted());
+        page.ifPresentOrElse(running::onPage, running::onNoPage);
+        running.verdict().ifPresent(verdict -> {
+            onVerdict(id, verdict);
+            nextReplica();
+        });
+        return page.map(KeyPage::readBytes).orElse(0);
+    }
+
+    private void onVerdict(TopicIdPartition id, KeyComparison.Verdict verdict) {
+        switch (verdict) {
+            case KeyComparison.Verdict.Same _ -> {}
+            case KeyComparison.Verdict.Disputed(long first, long last) -> onDisputed(id, first, last);
+            case KeyComparison.Verdict.Undecided _ ->
+                LOG.atWarn()
+                        .addKeyValue("partition", id)
+                        .log("could not compare the keys of the replicas; the next scrub tries again");
+            case KeyComparison.Verdict.Outdated(int node, long wrongOffset) -> {
+                LOG.atError()
+                        .addKeyValue("partition", id)
+                        .addKeyValue("node", node)
+                        .addKeyValue("offset", wrongOffset)
+                        .log("a replica has missed a tombstone or a transaction marker; it is copied afresh");
+                if (!keys.copyAfresh(id, keysEpoch, node)) onDisputed(id, wrongOffset, wrongOffset);
+            }
+        }
     }
 
     private long verify(TopicIdPartition id, PartitionView view) {
@@ -114,9 +164,13 @@ final class ScrubPass {
     }
 
     private void onDisputed(TopicIdPartition id, List<Fingerprint> batches) {
-        if (batches.isEmpty() || disputes.size() >= MAX_DISPUTES) return;
-        long first = batches.getFirst().baseOffset();
+        if (batches.isEmpty()) return;
         long last = batches.stream().mapToLong(Fingerprint::endOffset).max().orElseThrow() - 1;
+        onDisputed(id, batches.getFirst().baseOffset(), last);
+    }
+
+    private void onDisputed(TopicIdPartition id, long first, long last) {
+        if (disputes.size() >= MAX_DISPUTES) return;
         LOG.atError()
                 .addKeyValue("partition", id)
                 .addKeyValue("firstOffset", first)

@@ -7,10 +7,12 @@ import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.net.ClientRequest;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Connects the scrubber to a node. Nothing else of this package is loaded during a start.
 public final class Scrubs {
@@ -21,18 +23,20 @@ public final class Scrubs {
     public static void install(ClusterContext cluster, Repairs repairs) {
         NodeContext node = cluster.node();
         long startNs = System.nanoTime();
-        Lazy<LocalScrubs> local = new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, startNs), repairs));
+        Lazy<LocalScrubs> local =
+                new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, repairs, startNs), repairs));
         Lazy<EpochDisputes> disputes = new Lazy<>(() -> new EpochDisputes(cluster.replicas(), comparison(cluster)));
         Extensions.serve(cluster, Tags.SCRUB, () -> new ScrubService(cluster, local.get()));
         Extensions.servePeers(
                 cluster.apis(), Tags.SCRUB, request -> ScrubService.STATUS.respond(request, local.get()::handle));
-        cluster.apis()
-                .addInterBrokerExtension(
-                        Tags.PEER_COMPARISON,
-                        request -> node.lanes()
-                                .pacedReaders()
-                                .execute(request.guarded(
-                                        () -> ReplicaComparison.CALL.respond(request, comparison(cluster)::respond))));
+        servePaced(
+                cluster,
+                Tags.PEER_COMPARISON,
+                request -> ReplicaComparison.CALL.respond(request, comparison(cluster)::respond));
+        servePaced(
+                cluster,
+                Tags.PEER_LIVE_KEYS,
+                request -> ReplicaKeys.CALL.respond(request, keys(cluster, repairs)::respond));
         node.health().add(() -> local.get().findings());
         node.metrics()
                 .register(families -> ScrubMetrics.collect(families, local.get().scrubber(), repairs.status()));
@@ -45,12 +49,22 @@ public final class Scrubs {
                 () -> local.ifBuilt().ifPresent(built -> built.scrubber().close()));
     }
 
+    private static void servePaced(ClusterContext cluster, int tag, Consumer<ClientRequest> handler) {
+        cluster.apis()
+                .addInterBrokerExtension(
+                        tag,
+                        request -> cluster.node()
+                                .lanes()
+                                .pacedReaders()
+                                .execute(request.guarded(() -> handler.accept(request))));
+    }
+
     private static boolean hasOpenedReplicas(ClusterContext cluster) {
         return !cluster.replicas().all().isEmpty()
                 && cluster.replicas().settled().isDone();
     }
 
-    private static Scrubber scrubber(ClusterContext cluster, long startNs) {
+    private static Scrubber scrubber(ClusterContext cluster, Repairs repairs, long startNs) {
         NodeConfig config = cluster.node().config();
         return new Scrubber(
                 new CheckpointFile(new FileDisk(), config.storage().directory().resolve("scrub-progress")),
@@ -59,7 +73,12 @@ public final class Scrubs {
                         new DynamicLong("chronik.scrub.bytes.per.second", cluster.metadata()::image, config)),
                 cluster.replicas().wallClock()::nowMs,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
-                from -> new ScrubPass(cluster.nodeId(), cluster.replicas(), comparison(cluster), from));
+                from -> new ScrubPass(
+                        cluster.nodeId(), cluster.replicas(), comparison(cluster), keys(cluster, repairs), from));
+    }
+
+    private static ReplicaKeys keys(ClusterContext cluster, Repairs repairs) {
+        return new ReplicaKeys(cluster.nodeId(), cluster.replicas(), repairs, cluster.peers());
     }
 
     private static ReplicaComparison comparison(ClusterContext cluster) {

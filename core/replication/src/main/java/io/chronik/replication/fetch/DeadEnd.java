@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.fetch;
 
 /// Why a follower's log cannot be continued.
 public enum DeadEnd {

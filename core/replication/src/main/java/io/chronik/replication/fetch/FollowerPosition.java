@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.fetch;
 
 /// A follower's fetch as the leader sees it. Everything below `fetchOffset` is durable on `replica`, and
 /// `nodeEpoch` is the broker epoch of the process that sent it. See [FetchPoint] for `settledOffset`.

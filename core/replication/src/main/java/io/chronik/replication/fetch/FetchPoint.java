@@ -1,10 +1,10 @@
-package io.chronik.replication;
+package io.chronik.replication.fetch;
 
 /// The position from which a follower fetches. Everything below `fetchOffset` is durable on the follower, and the
 /// record before it has the leader epoch `lastFetchedEpoch` (-1 if there is none). `fetchId` matches the
 /// [FetchResult] to this fetch.
 ///
-/// @param settledOffset the follower's report of how far it is compacted, or [#NO_REPORT]; see [ReplicaCompaction]
+/// @param settledOffset the follower's report of how far it is compacted, or [#NO_REPORT]; see `ReplicaCompaction`
 public record FetchPoint(
         long fetchId,
         int leader,

@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.fetch;
 
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;

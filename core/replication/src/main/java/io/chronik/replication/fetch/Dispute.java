@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.fetch;
 
 /// A follower keeps committed records that its leader lacks. An operator has to decide which of them is right.
 public sealed interface Dispute {
