@@ -259,8 +259,7 @@ class SegmentedLogTest {
         // Then
         assertThat(early)
                 .isInstanceOfSatisfying(
-                        Rejected.class,
-                        refused -> assertThat(refused.error()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+                        Rejected.class, refused -> assertThat(refused.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
         assertThat(List.of(first, second, other)).hasOnlyElementsOfType(Appended.class);
     }
 
@@ -276,8 +275,7 @@ class SegmentedLogTest {
         PartitionLog log = logs.open(LogSettings.defaults());
         assertThat(append(log, Batches.idempotent(9, 0, 2, "c")))
                 .isInstanceOfSatisfying(
-                        Rejected.class,
-                        refused -> assertThat(refused.error()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+                        Rejected.class, refused -> assertThat(refused.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
         assertThat(append(log, Batches.idempotent(9, 0, 0, "a", "b"))).isInstanceOf(Appended.class);
         assertThat(append(log, Batches.idempotent(9, 0, 2, "c"))).isInstanceOf(Appended.class);
     }

@@ -12,6 +12,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 public final class RecordedConnection implements ClientConnection {
     private final InetSocketAddress local;
     private final List<Runnable> closeEvents = new ArrayList<>();
+    private long id = 1;
     private boolean closed;
     private boolean closedByNode;
     private String softwareName = "test";
@@ -25,6 +26,11 @@ public final class RecordedConnection implements ClientConnection {
     /// `local`: where the client connected to.
     public RecordedConnection(InetSocketAddress local) {
         this.local = local;
+    }
+
+    public RecordedConnection withId(long other) {
+        id = other;
+        return this;
     }
 
     /// Who has logged in, over TLS.
@@ -63,7 +69,7 @@ public final class RecordedConnection implements ClientConnection {
 
     @Override
     public long id() {
-        return 1;
+        return id;
     }
 
     @Override

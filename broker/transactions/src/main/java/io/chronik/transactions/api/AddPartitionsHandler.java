@@ -46,8 +46,7 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
         AddPartitionsToTxnRequest all = ofNode ? body : body.normalizeRequest();
         call.replyWith(topic, () -> {
             List<CompletableFuture<AddPartitionsToTxnResult>> results = new ArrayList<>();
-            for (AddPartitionsToTxnTransaction one : all.data().transactions())
-                results.add(result(one, call.version()));
+            for (AddPartitionsToTxnTransaction one : all.data().transactions()) results.add(result(one, call));
             return Results.ofAll(results).thenApply(done -> response(done, ofNode));
         });
     }
@@ -59,12 +58,13 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
         return new AddPartitionsToTxnResponse(data);
     }
 
-    private CompletableFuture<AddPartitionsToTxnResult> result(AddPartitionsToTxnTransaction asked, short version) {
+    private CompletableFuture<AddPartitionsToTxnResult> result(
+            AddPartitionsToTxnTransaction asked, CoordinatorRequest call) {
         Set<TopicPartition> partitions = new HashSet<>(AddPartitionsToTxnRequest.getPartitions(asked.topics()));
-        return errors(asked, partitions, version)
+        return errors(asked, partitions, call)
                 .exceptionally(failure -> {
                     Errors error = Errors.forException(ErrorResponses.causeOf(failure));
-                    boolean knowsFenced = version >= FIRST_VERSION_WITH_FENCED;
+                    boolean knowsFenced = call.version() >= FIRST_VERSION_WITH_FENCED;
                     return ofAll(
                             partitions,
                             error == Errors.PRODUCER_FENCED && !knowsFenced ? Errors.INVALID_PRODUCER_EPOCH : error);
@@ -73,8 +73,8 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
     }
 
     private CompletableFuture<Map<TopicPartition, Errors>> errors(
-            AddPartitionsToTxnTransaction asked, Set<TopicPartition> partitions, short version) {
-        boolean ofNode = version >= FIRST_VERSION_OF_NODES;
+            AddPartitionsToTxnTransaction asked, Set<TopicPartition> partitions, CoordinatorRequest call) {
+        boolean ofNode = call.version() >= FIRST_VERSION_OF_NODES;
         Map<TopicPartition, Errors> refused = refused(partitions, ofNode);
         if (!refused.isEmpty()) {
             Map<TopicPartition, Errors> errors = ofAll(partitions, Errors.OPERATION_NOT_ATTEMPTED);
@@ -90,7 +90,11 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
                         partitions,
                         Transaction.RAISING_EPOCHS,
                         PATIENCE_WITH_NODES_MS)
-                : transactions.add(asked.transactionalId(), producer, partitions, Transaction.CLASSIC);
+                : transactions.addClassic(
+                        asked.transactionalId(),
+                        producer,
+                        partitions,
+                        call.request().connection().id());
         return added.thenApply(_ -> ofAll(partitions, Errors.NONE));
     }
 

@@ -1,13 +1,16 @@
 package io.chronik.transactions.api;
 
 import io.chronik.net.ClientRequest;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.partitions.coordinator.CoordinatorRequest;
 import io.chronik.partitions.coordinator.CoordinatorTopic;
 import io.chronik.partitions.coordinator.Coordinators;
+import io.chronik.transactions.coordinator.AbandonedConnectionException;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -66,11 +69,11 @@ final class ProducerHandlers {
                 topic,
                 () -> groupsTopic
                         .ready()
-                        .thenCompose(_ -> transactions.add(
+                        .thenCompose(_ -> transactions.addClassic(
                                 data.transactionalId(),
                                 new ProducerAndEpoch(data.producerId(), data.producerEpoch()),
                                 Set.of(groupsTopic.partitionOf(data.groupId())),
-                                Transaction.CLASSIC))
+                                request.connection().id()))
                         .thenApply(_ -> new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData())));
     }
 
@@ -78,19 +81,34 @@ final class ProducerHandlers {
         CoordinatorRequest call = new CoordinatorRequest(request, END_WITH_FENCED);
         EndTxnRequestData data = ((EndTxnRequest) request.body()).data();
         boolean raises = call.version() > EndTxnRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
-        call.replyWith(
-                topic,
-                () -> transactions
-                        .end(
-                                data.transactionalId(),
-                                new ProducerAndEpoch(data.producerId(), data.producerEpoch()),
-                                data.committed(),
-                                raises ? Transaction.RAISING_EPOCHS : Transaction.CLASSIC)
-                        .thenApply(next -> new EndTxnResponse(
-                                raises
-                                        ? new EndTxnResponseData()
-                                                .setProducerId(next.producerId())
-                                                .setProducerEpoch(next.epoch())
-                                        : new EndTxnResponseData())));
+        ProducerAndEpoch producer = new ProducerAndEpoch(data.producerId(), data.producerEpoch());
+        call.replyWith(topic, () -> raises ? endRaising(data, producer) : endClassic(request, data, producer));
+    }
+
+    private CompletableFuture<EndTxnResponse> endRaising(EndTxnRequestData data, ProducerAndEpoch producer) {
+        return transactions
+                .end(data.transactionalId(), producer, data.committed(), Transaction.RAISING_EPOCHS)
+                .thenApply(next -> new EndTxnResponse(new EndTxnResponseData()
+                        .setProducerId(next.producerId())
+                        .setProducerEpoch(next.epoch())));
+    }
+
+    /// Never completes if the connection is closed instead.
+    private CompletableFuture<EndTxnResponse> endClassic(
+            ClientRequest request, EndTxnRequestData data, ProducerAndEpoch producer) {
+        CompletableFuture<EndTxnResponse> response = new CompletableFuture<>();
+        var _ = transactions
+                .endClassic(
+                        data.transactionalId(),
+                        producer,
+                        data.committed(),
+                        request.connection().id())
+                .whenComplete((_, failure) -> {
+                    if (failure == null) response.complete(new EndTxnResponse(new EndTxnResponseData()));
+                    else if (ErrorResponses.causeOf(failure) instanceof AbandonedConnectionException late)
+                        request.close(String.valueOf(late.getMessage()));
+                    else response.completeExceptionally(failure);
+                });
+        return response;
     }
 }

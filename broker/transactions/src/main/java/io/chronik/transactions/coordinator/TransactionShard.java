@@ -70,6 +70,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private final TimelineHashMap<String, Transaction> transactions;
     private final TransactionMemory memory;
     private final CommitGate gate;
+    private final ProducerConnections connections = new ProducerConnections();
     private final CoordinatorTimer<CoordinatorRecord> timer;
     private final Time time;
     private final Context surroundings;
@@ -113,6 +114,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         Transaction before = transaction == null ? transactions.remove(id) : transactions.put(id, transaction);
         memory.onChanged(id, before, transaction);
         if (transaction != null) gate.onChanged(transaction);
+        else connections.forget(id);
     }
 
     /// Resumes what the previous coordinator left unfinished.
@@ -139,7 +141,10 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(
             String id, TransactionRequest<T> request, long freshProducerId) {
-        return switch (request.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
+        Transaction known = transactions.get(id);
+        Decision<T> decision = request.decide(known, freshProducerId, time.milliseconds());
+        if (known != null && request instanceof ProducerConnections.Sent<T> sent) connections.check(id, known, sent);
+        return switch (decision) {
             case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));
             case Change<T>(Transaction next, T _)
             when gate.holdsBack(next) -> unchanged(new Outcome.AskAgain<>(gate.whenOpen()));

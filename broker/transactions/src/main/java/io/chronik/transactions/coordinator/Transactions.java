@@ -107,6 +107,13 @@ public final class Transactions {
                 .thenAccept(_ -> {});
     }
 
+    /// The same for a classic producer's own request, which came by the connection `connectionId`.
+    public CompletableFuture<Void> addClassic(
+            String id, ProducerAndEpoch producer, Set<TopicPartition> partitions, long connectionId) {
+        var request = new AddPartitions(producer, partitions, Transaction.CLASSIC);
+        return ask(id, new ProducerConnections.Sent<>(request, connectionId)).thenAccept(_ -> {});
+    }
+
     /// Whether each of `partitions` is part of the open transaction: NONE, or why not.
     public CompletableFuture<Map<TopicPartition, Errors>> verify(
             String id, ProducerAndEpoch producer, Set<TopicPartition> partitions) {
@@ -128,6 +135,13 @@ public final class Transactions {
     public CompletableFuture<ProducerAndEpoch> end(
             String id, ProducerAndEpoch producer, boolean commit, short clientVersion) {
         return ask(id, new EndTransaction(producer, commit, clientVersion));
+    }
+
+    /// The same for a classic producer's own request, which can fail with [AbandonedConnectionException].
+    public CompletableFuture<ProducerAndEpoch> endClassic(
+            String id, ProducerAndEpoch producer, boolean commit, long connectionId) {
+        var request = new EndTransaction(producer, commit, Transaction.CLASSIC);
+        return ask(id, new ProducerConnections.Sent<>(request, connectionId));
     }
 
     /// See [CommitPause#pause].

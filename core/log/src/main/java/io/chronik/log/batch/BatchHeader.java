@@ -118,6 +118,12 @@ public final class BatchHeader {
         return (int) (((long) sequence + increment) & Integer.MAX_VALUE);
     }
 
+    /// Whether `sequence` comes before `other`. Sequence numbers wrap, so the shorter distance decides.
+    public static boolean precedes(int sequence, int other) {
+        int distance = (other - sequence) & Integer.MAX_VALUE;
+        return distance > 0 && distance <= Integer.MAX_VALUE / 2;
+    }
+
     public static int recordCount(ByteBuffer buffer, int at) {
         return buffer.getInt(at + RECORD_COUNT_AT);
     }

@@ -24,8 +24,8 @@ public final class ClientAppend {
 
     private ClientAppend() {}
 
-    /// `allKnown` means that `producers` has every producer that has ever appended, so an unknown one must start at
-    /// sequence 0. It is evaluated only for such a producer.
+    /// `allKnown` means that `producers` has every producer that has ever appended, so an unknown one should start
+    /// at sequence 0. It is evaluated only for such a producer.
     public static AppendDecision decide(
             ByteBuffer records, LogSettings settings, ProducerStates producers, BooleanSupplier allKnown, long nowMs) {
         return decide(() -> switch (BatchValidator.validate(records, settings, nowMs)) {
@@ -33,7 +33,7 @@ public final class ClientAppend {
             case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs, TimeSpan times) -> {
                 int at = batch.position();
                 Optional<AppendResult> result = BatchHeader.hasProducerId(batch, at)
-                        ? producers.check(batch, at, settings.message().stampsAppendTime(), allKnown)
+                        ? producers.check(batch, at, settings, allKnown, nowMs)
                         : Optional.empty();
                 yield result.<AppendDecision>map(AppendDecision.Skip::new)
                         .orElseGet(() -> new AppendDecision.Write(batch, logAppendTimeMs, times));

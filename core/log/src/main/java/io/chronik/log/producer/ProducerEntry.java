@@ -89,6 +89,11 @@ public record ProducerEntry(
         return batch.lastOffset < transactions.endedAt;
     }
 
+    /// Whether a batch of a transaction that has ended began with `sequence`.
+    boolean hasEndedBatchAt(int sequence) {
+        return batches.stream().anyMatch(batch -> batch.firstSequence == sequence && hasEnded(batch));
+    }
+
     boolean isInTransaction(short ofEpoch) {
         return transactions.open != null && epoch == ofEpoch;
     }

@@ -8,6 +8,7 @@ import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 /// with an open transaction. The producers of a mirror's source never send a request here, so they have state only
 /// during a transaction.
 public final class ProducerStates {
+    private static final String BEHIND_REJECTED = "an earlier batch was rejected, and must be retried first";
+    /// How long a producer is idle before a node that is short of memory forgets it.
+    private static final long MIN_IDLE_MS = 300_000;
+
     private final int limit;
     private final Map<Long, ProducerEntry> entries = new ConcurrentHashMap<>(1);
     private final RecentProducerSnapshots earlier = new RecentProducerSnapshots();
@@ -60,53 +64,71 @@ public final class ProducerStates {
     /// Checks the client's batch at `at`. Returns a duplicate or a rejection, or empty if the batch should be
     /// appended.
     ///
-    /// An unknown producer may normally start at any sequence number, because its records may have been deleted or
-    /// its state expired. The exception is a batch that has overtaken earlier ones which were rejected with a
-    /// retriable error, such as NOT_LEADER_OR_FOLLOWER or NOT_ENOUGH_REPLICAS: accepting it would make their
-    /// retries fail forever. That is the case if this log rejected them itself, or if the state is `complete` and
-    /// the batch does not start at sequence 0.
-    Optional<AppendResult> check(ByteBuffer buffer, int at, boolean logAppendTime, BooleanSupplier complete) {
+    /// The errors keep librdkafka from losing or repeating records (`docs/compatibility.md`). It takes an accepted
+    /// batch as proof that the earlier ones are written. After OUT_OF_ORDER_SEQUENCE_NUMBER, it either sends them
+    /// again in a new epoch, even if they are, or stops for good.
+    Optional<AppendResult> check(
+            ByteBuffer buffer, int at, LogSettings settings, BooleanSupplier complete, long nowMs) {
         ProducerEntry entry = entries.get(BatchHeader.producerId(buffer, at));
         short epoch = BatchHeader.producerEpoch(buffer, at);
         int firstSequence = BatchHeader.baseSequence(buffer, at);
         if (entry != null && epoch < entry.epoch()) {
-            return rejected(Errors.INVALID_PRODUCER_EPOCH, entry, epoch, firstSequence);
+            return rejected(Errors.INVALID_PRODUCER_EPOCH, buffer, at, "the partition has seen epoch " + entry.epoch());
         }
         boolean sameEpoch = entry != null && epoch == entry.epoch();
         int expected = entry != null && sameEpoch ? BatchHeader.sequenceAfter(entry.lastSequence(), 1) : 0;
         if (entry != null && sameEpoch && firstSequence != expected) {
-            Optional<AppendResult> duplicate = duplicate(entry, buffer, at, logAppendTime);
+            Optional<AppendResult> duplicate =
+                    duplicate(entry, buffer, at, settings.message().stampsAppendTime());
             if (duplicate.isPresent()) return duplicate;
         }
         Optional<Rejected> outsideTransaction = verified.check(entry, buffer, at);
         if (outsideTransaction.isPresent()) return Optional.of(outsideTransaction.get());
-        if (entry == null || (sameEpoch && entry.batches().isEmpty())) {
-            boolean overtakes = rejectedBatches.mustPrecede(buffer, at)
-                    || (firstSequence > 0 && (complete.getAsBoolean() || verified.startSequences(buffer, at)));
-            if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
-            return entry == null ? checkMemory(buffer, at) : Optional.empty();
-        }
+        if (entry == null) return checkFirst(buffer, at, complete).or(() -> checkMemory(buffer, at));
+        if (sameEpoch && entry.batches().isEmpty()) return checkFirst(buffer, at, complete);
         boolean opensTransaction = BatchHeader.isTransactional(buffer, at) && entry.open() == null;
-        if (sameEpoch && (firstSequence != expected || opensTransaction)) {
-            Errors error = checkPredecessors(entry, buffer, at).orElse(null);
-            if (error != null) {
-                rejectedBatches.add(buffer, at, error);
-                return rejected(error, entry, epoch, firstSequence);
-            }
+        if (firstSequence == expected && !opensTransaction) return Optional.empty();
+        if (sameEpoch && entry.hasEndedBatchAt(firstSequence)) {
+            return rejected(
+                    Errors.UNKNOWN_PRODUCER_ID,
+                    buffer,
+                    at,
+                    "a batch of a transaction that has ended had that sequence; abort this transaction and repeat it");
         }
-        return firstSequence == expected
-                ? Optional.empty()
-                : rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, entry, epoch, firstSequence);
+        if (rejectedBatches.isBehindLatest(buffer, at)) return retryLater(buffer, at, BEHIND_REJECTED);
+        if (firstSequence == expected) return Optional.empty();
+        boolean skips = !sameEpoch || BatchHeader.precedes(expected, firstSequence);
+        return skips && mayLackLaterBatches(entry, settings, nowMs)
+                ? checkFirst(buffer, at, () -> true)
+                : rejected(
+                        Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, buffer, at, "the partition expects sequence " + expected);
     }
 
-    /// Chooses the errors that keep librdkafka from losing or repeating records (`docs/compatibility.md`). It takes an
-    /// accepted batch as proof that the earlier ones are written. After OUT_OF_ORDER_SEQUENCE_NUMBER, it sends them
-    /// again in a new epoch, even if they are.
-    private Optional<Errors> checkPredecessors(ProducerEntry entry, ByteBuffer buffer, int at) {
-        int sequence = BatchHeader.baseSequence(buffer, at);
-        if (entry.batches().stream().anyMatch(batch -> batch.firstSequence() == sequence && entry.hasEnded(batch)))
-            return Optional.of(Errors.UNKNOWN_PRODUCER_ID);
-        return rejectedBatches.errorBehindLatest(buffer, at);
+    /// Checks a batch whose predecessor the log does not know. It may have any sequence number, because the producer
+    /// may have expired, or have written to a deleted topic of the same name. But it must not overtake a batch that
+    /// will be retried, which could never be accepted afterwards. If the state is `complete`, that batch has
+    /// probably gone to another node. This one is then accepted only as a retry, which shows that no earlier one is
+    /// left.
+    private Optional<AppendResult> checkFirst(ByteBuffer buffer, int at, BooleanSupplier complete) {
+        if (rejectedBatches.isBehindFirst(buffer, at)) return retryLater(buffer, at, BEHIND_REJECTED);
+        if (BatchHeader.baseSequence(buffer, at) == 0) return Optional.empty();
+        if (verified.startSequences(buffer, at))
+            return rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, buffer, at, "a transaction begins with sequence 0");
+        return rejectedBatches.hasAny(buffer, at) || !complete.getAsBoolean()
+                ? Optional.empty()
+                : retryLater(buffer, at, "the partition lacks the batch before it; it accepts a retry");
+    }
+
+    /// Compaction can remove the last batches of a forgotten producer, and keep an earlier one. A replica that
+    /// copies the log afterwards takes that for the last.
+    private static boolean mayLackLaterBatches(ProducerEntry entry, LogSettings settings, long nowMs) {
+        return settings.compaction().enabled() && entry.open() == null && entry.lastTimestampMs() < nowMs - MIN_IDLE_MS;
+    }
+
+    /// Every client retries this error.
+    private Optional<AppendResult> retryLater(ByteBuffer buffer, int at, String why) {
+        rejectedBatches.add(buffer, at);
+        return rejected(Errors.NOT_ENOUGH_REPLICAS, buffer, at, why);
     }
 
     private Optional<AppendResult> checkMemory(ByteBuffer buffer, int at) {
@@ -115,8 +137,8 @@ public final class ProducerStates {
         return rejection;
     }
 
-    /// A batch of a transaction that has ended has no duplicates. After an abort, librdkafka uses the sequence numbers
-    /// of its unacknowledged batches again, for other records.
+    /// A batch of a transaction that has ended has no duplicates. After an abort, librdkafka uses the sequence
+    /// numbers of its unacknowledged batches again, for other records.
     private static Optional<AppendResult> duplicate(
             ProducerEntry entry, ByteBuffer buffer, int at, boolean logAppendTime) {
         int firstSequence = BatchHeader.baseSequence(buffer, at);
@@ -133,22 +155,12 @@ public final class ProducerStates {
         return Optional.empty();
     }
 
-    private static String unknown(ByteBuffer buffer, int at) {
-        return "producer " + BatchHeader.producerId(buffer, at) + " is unknown and starts at sequence "
-                + BatchHeader.baseSequence(buffer, at);
-    }
-
-    private static Optional<AppendResult> rejected(Errors error, ProducerEntry entry, short epoch, int firstSequence) {
+    private static Optional<AppendResult> rejected(Errors error, ByteBuffer buffer, int at, String why) {
         return Optional.of(new Rejected(
                 error,
-                String.format(
-                        Locale.ROOT,
-                        "producer %d sent epoch %d, sequence %d; the partition is at epoch %d, sequence %d",
-                        entry.producerId(),
-                        epoch,
-                        firstSequence,
-                        entry.epoch(),
-                        entry.lastSequence())));
+                "producer " + BatchHeader.producerId(buffer, at) + " sent epoch "
+                        + BatchHeader.producerEpoch(buffer, at) + ", sequence " + BatchHeader.baseSequence(buffer, at)
+                        + ", but " + why));
     }
 
     // ---- Transactions ----
@@ -164,7 +176,7 @@ public final class ProducerStates {
     /// Remembers that the batch at `at` will be retried; see [RejectedBatches].
     public void onRetriableRejection(ByteBuffer buffer, int at) {
         if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at))
-            rejectedBatches.add(buffer, at, Errors.NOT_ENOUGH_REPLICAS); // Every client retries it.
+            rejectedBatches.add(buffer, at);
     }
 
     /// Drops all verifications, because those transactions may have ended under another leader.
@@ -269,7 +281,7 @@ public final class ProducerStates {
         ProducerEntry known = entries.get(producerId);
         if (known == null || (restoredEndOffset > 0 && isRestored(known))) known = ProducerEntry.of(producerId, epoch);
         verified.remove(producerId);
-        rejectedBatches.remove(producerId);
+        rejectedBatches.onAppended(buffer, at);
         if (BatchHeader.isControl(buffer, at)) {
             EndMarker.Written marker = EndMarker.read(buffer, at);
             if (marker != null) onEnded(known, marker, nowMs);
@@ -387,8 +399,8 @@ public final class ProducerStates {
         return entry.open() == null && lastOffset >= 0 && lastOffset < restoredEndOffset;
     }
 
-    /// Accepts any first sequence number from unknown producers, which may come from a deleted topic of the same
-    /// name.
+    /// Spares unknown producers the retry of their first batch, because they may come from a deleted topic of the
+    /// same name.
     public void admitFormer() {
         admitsFormer = true;
     }
@@ -411,7 +423,11 @@ public final class ProducerStates {
     }
 
     public void expire(long olderThanMs) {
-        entries.values().removeIf(entry -> entry.updatedMs() < olderThanMs && entry.open() == null);
+        for (ProducerEntry entry : entries.values()) {
+            if (entry.updatedMs() >= olderThanMs || entry.open() != null) continue;
+            entries.remove(entry.producerId());
+            rejectedBatches.remove(entry.producerId());
+        }
         recount();
     }
 

@@ -4,58 +4,71 @@ import io.chronik.log.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers, per producer, the batches that were rejected while later ones may be in flight. Those must neither be
 /// accepted first nor be blamed for the gap. Owned by the log's lane.
+///
+/// A producer resends in rounds, each from its oldest unacknowledged batch. A round that begins with a later batch
+/// thus shows that the earlier ones are settled, so no rejection delays a producer for more than two retries.
 final class RejectedBatches {
     /// The maximum number of producers. The oldest entry is dropped first.
     private static final int MAX_PRODUCERS = 1_000;
 
-    /// The first sequence numbers of the lowest rejected batch, and of the one that was rejected last.
-    private record Sequences(short epoch, int lowest, int latest, Errors errorBehind) {}
+    /// The first sequence numbers of the first and the latest rejected batch of a round.
+    private record Round(short epoch, int first, int latest) {}
 
-    private final Map<Long, Sequences> byProducer = new LinkedHashMap<>(0);
+    private final Map<Long, Round> byProducer = new LinkedHashMap<>(0);
 
-    /// The batch at `at` was rejected, and those in flight behind it get `errorBehind`.
-    void add(ByteBuffer buffer, int at, Errors errorBehind) {
+    /// The batch at `at` was rejected, and will be retried.
+    void add(ByteBuffer buffer, int at) {
         int sequence = BatchHeader.baseSequence(buffer, at);
-        byProducer.merge(
-                BatchHeader.producerId(buffer, at),
-                new Sequences(BatchHeader.producerEpoch(buffer, at), sequence, sequence, errorBehind),
-                (known, next) -> known.epoch == next.epoch
-                        ? new Sequences(known.epoch, Math.min(known.lowest, sequence), sequence, errorBehind)
-                        : next);
+        Round known = of(buffer, at);
+        int first = known != null && BatchHeader.precedes(known.latest, sequence) ? known.first : sequence;
+        byProducer.put(
+                BatchHeader.producerId(buffer, at), new Round(BatchHeader.producerEpoch(buffer, at), first, sequence));
         if (byProducer.size() > MAX_PRODUCERS)
             byProducer.remove(byProducer.keySet().iterator().next());
     }
 
+    /// The batch at `at` is in the log. One from before the rejected batches, as a follower gets them, settles
+    /// nothing.
+    void onAppended(ByteBuffer buffer, int at) {
+        if (byProducer.isEmpty()) return;
+        Round known = of(buffer, at);
+        boolean isEarlier = known != null
+                && !BatchHeader.isControl(buffer, at)
+                && BatchHeader.precedes(BatchHeader.baseSequence(buffer, at), known.first);
+        if (!isEarlier) remove(BatchHeader.producerId(buffer, at));
+    }
+
     void remove(long producerId) {
-        if (!byProducer.isEmpty()) byProducer.remove(producerId);
+        byProducer.remove(producerId);
     }
 
     void clear() {
         byProducer.clear();
     }
 
-    /// Whether a rejected batch of the same producer and epoch must precede the batch at `at`.
-    boolean mustPrecede(ByteBuffer buffer, int at) {
-        Sequences rejected = of(buffer, at);
-        return rejected != null && rejected.lowest < BatchHeader.baseSequence(buffer, at);
+    /// Whether a batch of the same producer and epoch as that at `at` was rejected.
+    boolean hasAny(ByteBuffer buffer, int at) {
+        return of(buffer, at) != null;
     }
 
-    /// The error for the batch at `at` if it was in flight behind the one that was rejected last. Its own retry is not,
-    /// so a producer that has given up on the earlier batch is not kept waiting.
-    Optional<Errors> errorBehindLatest(ByteBuffer buffer, int at) {
-        return Optional.ofNullable(of(buffer, at))
-                .filter(rejected -> rejected.latest < BatchHeader.baseSequence(buffer, at))
-                .map(Sequences::errorBehind);
+    /// Whether the batch at `at` comes after the first of the last round.
+    boolean isBehindFirst(ByteBuffer buffer, int at) {
+        Round rejected = of(buffer, at);
+        return rejected != null && BatchHeader.precedes(rejected.first, BatchHeader.baseSequence(buffer, at));
     }
 
-    private @Nullable Sequences of(ByteBuffer buffer, int at) {
-        Sequences rejected = byProducer.get(BatchHeader.producerId(buffer, at));
+    /// Whether the batch at `at` was in flight behind the one that was rejected last. Its own retry is not.
+    boolean isBehindLatest(ByteBuffer buffer, int at) {
+        Round rejected = of(buffer, at);
+        return rejected != null && BatchHeader.precedes(rejected.latest, BatchHeader.baseSequence(buffer, at));
+    }
+
+    private @Nullable Round of(ByteBuffer buffer, int at) {
+        Round rejected = byProducer.get(BatchHeader.producerId(buffer, at));
         return rejected != null && rejected.epoch == BatchHeader.producerEpoch(buffer, at) ? rejected : null;
     }
 }

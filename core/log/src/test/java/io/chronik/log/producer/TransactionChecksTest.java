@@ -117,7 +117,6 @@ class TransactionChecksTest {
 
         // Then
         refused(write(EPOCH, 0), Errors.UNKNOWN_PRODUCER_ID);
-        refused(write(EPOCH, 1), Errors.UNKNOWN_PRODUCER_ID);
         assertThat(write(EPOCH, 1)).isInstanceOf(Appended.class);
         assertThat(write(EPOCH, 1)).isInstanceOf(Duplicate.class);
     }

@@ -169,7 +169,7 @@ class CheckedProduceTest {
         results.getFirst().complete(Optional.of(new Rejected(Errors.NOT_ENOUGH_REPLICAS, "unavailable")));
 
         // Then
-        assertThat(error(next)).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(error(next)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
         assertThat(endOffset(first)).isZero();
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.it.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -100,6 +101,24 @@ class BadTransactionsTest {
         // Then
         assertThat(refusedWrite(RAISING, producer, 0)).isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(refusedWrite(RAISING, producer, 1)).isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
+    }
+
+    @Test
+    void aDelayedEndOfAClassicProducerDoesNotCommitItsNextTransaction() {
+        // Given a producer that has repeated its commit on a new connection, and has begun the next transaction
+        assertThat(transactions.add((short) 3, producer, topic, 0)).isEqualTo(Errors.NONE);
+        try (RawKafka newer = new RawKafka(Nodes.shared().port())) {
+            RawTransactions again = new RawTransactions(newer);
+            assertThat(again.end(CLASSIC_END, producer, true).error()).isEqualTo(Errors.NONE);
+            assertThat(again.add((short) 3, producer, topic, 0)).isEqualTo(Errors.NONE);
+
+            // When
+            Throwable closed = catchThrowable(() -> transactions.end(CLASSIC_END, producer, true));
+
+            // Then
+            assertThat(closed).isNotNull();
+            assertThat(again.end(CLASSIC_END, producer, false).error()).isEqualTo(Errors.NONE);
+        }
     }
 
     @Test

@@ -83,7 +83,8 @@ record LearnedIds(Cluster cluster, Conversation conversation) {
             for (var partition : topic.partitionResponses()) {
                 if (partition.errorCode() == 0) {
                     cluster.onEnd(known, partition.index(), partition.baseOffset() + 1);
-                } else if (partition.errorCode() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code()) {
+                } else if (partition.errorCode() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code()
+                        || partition.errorCode() == Errors.NOT_ENOUGH_REPLICAS.code()) {
                     conversation.onProducerId(-1, (short) -1);
                 }
             }

@@ -117,6 +117,6 @@ public class ClientCall implements ClientRequest {
 
     @Override
     public void close(String reason) {
-        throw new UnsupportedOperationException(reason);
+        cluster.trace("no response to %s: %s", body.apiKey(), reason); // The client times out.
     }
 }

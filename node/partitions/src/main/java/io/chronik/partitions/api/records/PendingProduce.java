@@ -1,5 +1,6 @@
 package io.chronik.partitions.api.records;
 
+import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
 import io.chronik.replication.Acks;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class PendingProduce {
     private final ClientRequest request;
     private final LeaderHints leaders;
     private final ProduceMeter meter;
+    private final ConnectionRejections rejections;
     private final Acks acks;
     private final int timeoutMs;
     private final List<Topic> topics = new ArrayList<>(1);
@@ -37,18 +39,19 @@ final class PendingProduce {
     /// The batches without a result, and one more until the handler has passed them all on.
     private final AtomicInteger missing;
 
-    PendingProduce(ClientRequest request, LeaderHints leaders, ProduceMeter meter) {
+    PendingProduce(ClientRequest request, LeaderHints leaders, ProduceMeter meter, ConnectionRejections rejections) {
         ProduceRequestData data = ((ProduceRequest) request.body()).data();
         this.request = request;
         this.leaders = leaders;
         this.meter = meter;
+        this.rejections = rejections;
         this.acks = Acks.of(data.acks()).orElse(Acks.LEADER); // An invalid value gets an error response.
         this.timeoutMs = data.timeoutMs();
         int parts = 1;
         for (TopicProduceData topic : data.topicData()) {
             List<ProducedBatch> batches = new ArrayList<>(topic.partitionData().size());
             for (PartitionProduceData partition : topic.partitionData())
-                batches.add(new ProducedBatch(this, partition));
+                batches.add(new ProducedBatch(this, topic, partition));
             topics.add(new Topic(topic.name(), topic.topicId(), batches));
             parts += batches.size();
         }
@@ -57,6 +60,14 @@ final class PendingProduce {
 
     List<Topic> topics() {
         return topics;
+    }
+
+    ClientConnection connection() {
+        return request.connection();
+    }
+
+    ConnectionRejections rejections() {
+        return rejections;
     }
 
     Acks acks() {

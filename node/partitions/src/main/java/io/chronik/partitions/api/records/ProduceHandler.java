@@ -41,6 +41,7 @@ public final class ProduceHandler implements ApiHandler {
     private final TransactionVerifier verifier;
     private final CheckedBatches checks;
     private final ProduceMeter meter;
+    private final ConnectionRejections rejections = new ConnectionRejections();
 
     public ProduceHandler(
             PartitionLookup lookup,
@@ -57,7 +58,7 @@ public final class ProduceHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        PendingProduce pending = new PendingProduce(request, leaders, meter);
+        PendingProduce pending = new PendingProduce(request, leaders, meter, rejections);
         new Routing(request, pending).run();
         pending.onPartDone();
     }

@@ -2,13 +2,16 @@ package io.chronik.partitions.api.records;
 
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.AppendResult.Rejected;
+import io.chronik.partitions.api.records.ConnectionRejections.Rejection;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.AppendReply;
 import io.chronik.replication.Partition;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,6 +29,7 @@ final class ProducedBatch implements Runnable, AppendReply {
             Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.CORRUPT_MESSAGE);
 
     private final PendingProduce request;
+    private final TopicProduceData topic;
     private final @Nullable MemoryRecords records;
     private final boolean transactional;
     private final PartitionProduceResponse response;
@@ -34,8 +38,9 @@ final class ProducedBatch implements Runnable, AppendReply {
     /// Null if the batch failed before its partition saw it.
     private @Nullable AppendOutcome outcome;
 
-    ProducedBatch(PendingProduce request, PartitionProduceData data) {
+    ProducedBatch(PendingProduce request, TopicProduceData topic, PartitionProduceData data) {
         this.request = request;
+        this.topic = topic;
         this.records = data.records() instanceof MemoryRecords sent ? sent : null;
         this.transactional = hasRecords() && header().isTransactional();
         this.response = new PartitionProduceResponse().setIndex(data.index());
@@ -77,7 +82,37 @@ final class ProducedBatch implements Runnable, AppendReply {
 
     @Override
     public void run() {
+        Rejection before = rejectionBefore();
+        if (before != null && before.error() == Errors.UNKNOWN_PRODUCER_ID) {
+            // The client now aborts, and a retriable error would leave it waiting for a batch that it never resends.
+            on(new AppendOutcome.Rejected(
+                    before.error(),
+                    "The batch before this one reused a sequence number of a transaction that has ended. Abort this"
+                            + " transaction and repeat it.",
+                    List.of(),
+                    partition().view().startOffset()));
+            return;
+        }
+        if (before != null) partition().onRetriableRejection(MemoryRecords.readableRecords(before.header()));
         partition().append(records(), request.acks(), request.timeoutMs(), this);
+    }
+
+    private @Nullable Rejection rejectionBefore() {
+        return request.rejections().hasAny(request.connection()) && header().hasProducerId()
+                ? request.rejections()
+                        .takeBefore(request.connection(), key(), records().buffer())
+                : null;
+    }
+
+    /// Remembers an error that also concerns the batches in flight behind this one.
+    private void remember(Errors error) {
+        boolean concernsNext = error == Errors.UNKNOWN_PRODUCER_ID || error.exception() instanceof RetriableException;
+        if (concernsNext && hasRecords() && header().hasProducerId())
+            request.rejections().add(request.connection(), key(), records().buffer(), error);
+    }
+
+    private ConnectionRejections.Key key() {
+        return new ConnectionRejections.Key(topic.name(), topic.topicId(), index(), header().producerId());
     }
 
     /// Called on the partition's lane with the transaction coordinator's result.
@@ -108,12 +143,14 @@ final class ProducedBatch implements Runnable, AppendReply {
 
     void fail(Errors error, @Nullable String message) {
         setError(error, message);
+        remember(error);
         request.onPartDone();
     }
 
     @Override
     public void on(AppendOutcome result) {
         outcome = result;
+        if (!isCommitted()) remember(ErrorMapping.of(result));
         request.onPartDone();
     }
 

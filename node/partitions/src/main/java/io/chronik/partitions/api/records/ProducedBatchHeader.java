@@ -35,7 +35,11 @@ record ProducedBatchHeader(ByteBuffer records) {
         return (attributes() & TRANSACTIONAL_FLAG) != 0;
     }
 
-    /// Valid only if [#isTransactional].
+    boolean hasProducerId() {
+        return isWhole() && producerId() >= 0;
+    }
+
+    /// Valid only if [#isTransactional] or [#hasProducerId].
     long producerId() {
         return records.getLong(records.position() + PRODUCER_ID_AT);
     }
