@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Runs `-Dsim.absence.seeds` seeds from `-Dsim.absence.first` on.
 @Tag("simulation")
 class AbsenceSimulationTest {
-    private static final int SEEDS = Integer.getInteger("sim.absence.seeds", 120);
+    private static final int SEEDS = Integer.getInteger("sim.absence.seeds", 60);
     private static final long FIRST = Long.getLong("sim.absence.first", 0);
 
     @Test

@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyComparisonTest {
     private static final int END = 300;
@@ -117,11 +115,11 @@ class KeyComparisonTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3, 1_000})
-    void aDeletedKeyIsFoundHoweverFewKeysFitIntoOnePass(int maxKeys) {
-        assertThat(compare(maxKeys, purged(), thatMissedTheTombstone(), purged()))
-                .isEqualTo(new Verdict.Outdated(1, 150));
+    @Test
+    void aDeletedKeyIsFoundHoweverFewKeysFitIntoOnePass() {
+        for (int maxKeys : List.of(1, 3, 1_000))
+            assertThat(compare(maxKeys, purged(), thatMissedTheTombstone(), purged()))
+                    .isEqualTo(new Verdict.Outdated(1, 150));
     }
 
     @Test

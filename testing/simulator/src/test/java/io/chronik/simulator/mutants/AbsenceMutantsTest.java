@@ -1,0 +1,144 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.simulator.AbsenceSimulation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Shows that the tests notice when a tombstone or a marker goes too early or never, or a replica misses one unnoticed.
+@Tag("mutants")
+@Execution(ExecutionMode.CONCURRENT)
+class AbsenceMutantsTest {
+    private static final int SEEDS = Integer.getInteger("sim.mutant.seeds", 200);
+    private static final String ABSENT = "replication.AbsentReplicaTest#";
+    private static final String REPAIR = "log.repair.DeletedKeysTest#";
+    private static final String SCRUB = "server.scrub.KeyComparisonTest#";
+    private static final String ISR = "replication.ReplicaProgressTest#";
+
+    static List<Mutant> mutants() {
+        return List.of(
+                mutant(
+                        "a follower goes on although it has missed tombstones",
+                        "LogCompaction",
+                        "source.purgedEndOffset() <= safeOffset",
+                        "safeOffset >= 0"),
+                mutant(
+                        "a purged tombstone is not noted",
+                        "CompactionFilter",
+                        "purgedEndOffset = Math.max(purgedEndOffset, endOffset(batch));",
+                        "",
+                        7L),
+                mutant(
+                        "an outdated replica keeps its files",
+                        "OfflineReplicas",
+                        "isLost(id, loss)) discardOutdated(id);",
+                        "isLost(id, loss)) lost.remove(id);"),
+                mutant(
+                        "an idle log keeps its tombstones",
+                        "LogCompaction",
+                        " && !policy.isPurgeDue(state.firstExpiry())",
+                        "",
+                        5L));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void isFound(Mutant mutant) {
+        MutantCode code = MutantCode.of(mutant);
+        LongStream seeds =
+                LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, SEEDS));
+
+        assertThat(seeds.anyMatch(seed ->
+                        code.run(AbsenceSimulation.class.getName(), seed).isPresent()))
+                .isTrue();
+    }
+
+    static List<Arguments> aimed() {
+        return List.of(
+                Arguments.of(
+                        mutant("an absent replica is not awaited", "PurgeLimit", "(isOverdue && ", "("),
+                        ABSENT + "aReplicaThatIsAwayForDaysStillGetsTheTombstone"),
+                Arguments.of(
+                        mutant("an absent replica is awaited for ever", "PurgeLimit", "(isOverdue && ", "(false && "),
+                        ABSENT + "anErasedKeyLeavesAnIdleLogAfterAWeekAlthoughAReplicaStaysAway"),
+                Arguments.of(
+                        mutant("a slow copy is overtaken", "PurgeLimit", " && endOffset <= fetchedEndOffset", ""),
+                        ABSENT + "aCopyThatTakesLongerThanAWeekIsNotOvertaken"),
+                Arguments.of(
+                        mutant(
+                                "a compaction counts at once",
+                                "SettledOffset",
+                                "nowMs - pendingSinceMs >= deleteRetentionMs",
+                                "true"),
+                        ABSENT + "aTombstoneStaysUntilTheLastReplicaHasCompactedPastItADayAgo"),
+                Arguments.of(
+                        mutant("a follower lets its leader wait", "LogCompaction", "limit.wantedEndOffset()", "0"),
+                        ABSENT + "aFollowerCompactsWhatItsLeaderWaitsForAlthoughItsOwnSettingsDoNotAskForIt"),
+                Arguments.of(
+                        mutant(
+                                "a purged marker is not noted",
+                                "CompactionFilter",
+                                "purgedEndOffset = Math.max(purgedEndOffset, noted.getAsLong());",
+                                ""),
+                        ABSENT + "aReplicaThatHasMissedAMarkerAppendsNothing"),
+                Arguments.of(
+                        mutant(
+                                "a marker needs no later record",
+                                "CompactionFilter",
+                                "withCompactedEndOffset(batch, dedupedEndOffset)",
+                                "withCompactedEndOffset(batch, endOffset(batch))"),
+                        ABSENT + "aMarkerCountsAsPurgedUpToTheRecordThatHasReplacedItsTransaction"),
+                Arguments.of(
+                        mutant("a copy inherits nothing", "SegmentedLog", "compaction.beforeCopying(source);", ""),
+                        ABSENT + "aNewCopyGoesOnAfterARestartAndPassesOnWhatItLacks"),
+                Arguments.of(
+                        mutant(
+                                "a state from before a rollback is believed",
+                                "OffsetCheckpoints",
+                                "state.cleanEndOffset() >= cleanEndOffset",
+                                "true"),
+                        ABSENT + "whateverAnOlderReleaseHasCompactedMayLackTombstones"),
+                Arguments.of(
+                        mutant("a cap lets sources mix", "WholeCopy", "return Verdict.WAIT;", "return Verdict.FITS;"),
+                        REPAIR + "sourcesThatDoNotFitAreNeverMixedHoweverOftenTheyTakeTurns"),
+                Arguments.of(
+                        mutant("an older release has purged nothing", "PatchSource", "patch.lastGapEndOffset()", "0"),
+                        REPAIR + "aSourceThatDoesNotTellItsLevelMayHaveRemovedWhateverItLacks"),
+                Arguments.of(
+                        mutant(
+                                "a scrub stops at its cap",
+                                "KeyComparison",
+                                "beginPass(overflowOffset)",
+                                "beginPass(endOffset)"),
+                        SCRUB + "aDeletedKeyIsFoundHoweverFewKeysFitIntoOnePass"),
+                Arguments.of(
+                        mutant(
+                                "a lagging replica is judged",
+                                "KeyComparison",
+                                "own.highWatermark() >= furthest.end()",
+                                "true"),
+                        SCRUB + "aReplicaThatHasNotHeardOfAMarkerYetIsNotJudged"),
+                Arguments.of(
+                        mutant("a catch-up counts for ever", "ReplicaProgress", "follower.forgetGoals();", ""),
+                        ISR + "aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("aimed")
+    void isFoundByItsTest(Mutant mutant, String test, @TempDir Path directory) throws ReflectiveOperationException {
+        String[] names = test.split("#", -1);
+
+        assertThat(MutantCode.of(mutant).fails("io.chronik." + names[0], names[1], directory))
+                .isTrue();
+    }
+}
