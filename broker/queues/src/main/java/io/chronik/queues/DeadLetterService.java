@@ -153,13 +153,7 @@ final class DeadLetterService implements HoldSource {
 
     @Override
     public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
-        CompletableFuture<List<Hold>> found =
-                mayHold(partition) ? retention.get().holds(partition, wanted) : NOTHING_HELD;
-        // A topic that has just moved to the trash has no settings or groups, but gets them back if it is restored.
-        return found.thenApply(holds ->
-                cluster().metadata().image().topic(partition.id().topicId()).isPresent()
-                        ? holds
-                        : List.of(Hold.unknown(name())));
+        return mayHold(partition) ? retention.get().holds(partition, wanted) : NOTHING_HELD;
     }
 
     @Override

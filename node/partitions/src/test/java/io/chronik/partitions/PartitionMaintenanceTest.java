@@ -14,6 +14,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import java.nio.file.Path;
@@ -80,6 +81,26 @@ class PartitionMaintenanceTest {
             // Then
             assertThat(startMeanwhile).isCompletedWithValue(0L);
             await().until(() -> partition.view().startOffset() > 0);
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void noSourceReleasesTheRecordsOfATopicThatHasJustMovedToTheTrash() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
+            // Given
+            Partition partition = withExpiredRecords(node.registry);
+            node.registry.addHoldSource(new DuringCompaction(() -> {}));
+            Deletion all = Deletion.of(Deleter.LOCAL_RETENTION, 0, 10);
+            long clearedBefore = node.registry.holds().clear(partition, all).join();
+
+            // When
+            node.registry.holds().follow(() -> ClusterImage.EMPTY);
+
+            // Then
+            assertThat(clearedBefore).isEqualTo(10);
+            assertThat(node.registry.holds().clear(partition, all).join()).isZero();
         }
         assertThat(failures).isEmpty();
     }

@@ -2,6 +2,7 @@ package io.chronik.partitions.holds;
 
 import io.chronik.api.records.HoldSource;
 import io.chronik.log.LogStore;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
@@ -19,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,11 +35,14 @@ public final class Holds {
     /// A node that starts with a full disk gives its sources this long to tell what they need.
     private static final long UNKNOWN_PATIENCE_MS = 180_000;
 
+    private static final String TRASH = "the trash";
+
     private final List<HoldSource> sources = new CopyOnWriteArrayList<>();
     private final HoldReport report = new HoldReport();
     private final WallClock clock;
     private final Supplier<LogStore.Usage> disk;
     private final Executor workers;
+    private volatile Predicate<Uuid> isLive = _ -> true;
 
     /// `workers` measure the disk and the logs.
     public Holds(WallClock clock, Supplier<LogStore.Usage> disk, Executor workers) {
@@ -48,6 +54,12 @@ public final class Holds {
     /// Only later deletions ask `source`.
     public void register(HoldSource source) {
         sources.add(source);
+    }
+
+    /// `image` is the one that the sources read. A topic that has just left it for the trash has no settings or groups
+    /// from which they could derive holds, but gets them back if it is restored. So all of its records are kept.
+    public void follow(Supplier<ClusterImage> image) {
+        isLive = topicId -> image.get().topic(topicId).isPresent();
     }
 
     public HoldReport report() {
@@ -113,6 +125,7 @@ public final class Holds {
             }));
         }
         return HoldSource.allOf(parts)
+                .thenApply(holds -> isLive.test(partition.id().topicId()) ? holds : List.of(Hold.unknown(TRASH)))
                 .thenApply(holds ->
                         holds.stream().filter(hold -> hold.binds(wanted)).toList());
     }

@@ -66,6 +66,7 @@ record NodeReplicas(
                 fetchers,
                 replication.lagTimeMaxMs(),
                 resources.memory()::pool));
+        registry.holds().follow(image);
         lifecycle.onStop(resources.store().syncer());
         lifecycle.onStop(fetchers);
         Repairs repairs = Repairs.start(new Repairs.Context(
