@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// from cut to cut.
 ///
 /// A partition that misses a cut holds back the *dependent* ones: those with transactions, offsets, share state or
-/// dead letters. If it has no transactions itself, it does so only for a grace period. All others always advance.
+/// dead letters. Beyond a grace period, only a partition with transactions holds back, and only others that have
+/// transactions: a restore moves offsets back to the restored ends, but cannot undo a commit. All others always
+/// advance.
 final class CutPoint {
     private final BackupPoint draft;
     private final ClusterImage image;
@@ -42,13 +44,16 @@ final class CutPoint {
                 .filter(position -> position.completeMs < cut.timeMs)
                 .toList();
         behind.forEach(position -> position.isTransactional |= cut.isTransactional(position.key, position.topic));
-        List<String> causes = behind.stream()
+        List<Position> holding = behind.stream()
                 .filter(position -> position.holdsOthersBack(cut))
+                .toList();
+        boolean isInGrace = holding.stream().anyMatch(position -> position.isInGrace(cut));
+        List<String> causes = holding.stream()
                 .map(position -> position.topic + "-" + position.key.index())
                 .sorted()
                 .toList();
         for (Position position : behind) {
-            if (!causes.isEmpty() && position.isDependent()) continue;
+            if (!causes.isEmpty() && (isInGrace ? position.isDependent() : position.isTransactional)) continue;
             Optional<PendingCut.Reached> reached = position.at(cut);
             if (reached.isPresent()) position.moveTo(reached.get(), cut.timeMs);
             else if (!position.isDependent() && !position.isInGrace(cut)) position.takeWhatIsCopied();

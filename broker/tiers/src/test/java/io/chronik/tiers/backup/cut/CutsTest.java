@@ -36,6 +36,7 @@ class CutsTest implements CutNodes {
     private static final List<String> TOPICS =
             List.of("debits", "credits", OFFSETS, "input", "clicks", STATE, InternalTopics.SCHEMAS);
 
+    private final Set<String> transactional = new HashSet<>(Set.of("debits", "credits"));
     private final Set<String> leaderless = new HashSet<>();
     private final Set<String> replaced = new HashSet<>();
     private final Map<String, Long> copiedTo = new HashMap<>();
@@ -75,6 +76,7 @@ class CutsTest implements CutNodes {
                 "slow copy"
             })
     void transactionsAndOffsetsStayAtTheLastWholeCutWhileTheOtherTopicsGoOn(String fault) {
+        transactional.add(OFFSETS);
         switch (fault) {
             case "lapsed pause" -> commitsDuringPause = 1;
             case "stalled commit" -> committingMs = 5_000;
@@ -86,6 +88,19 @@ class CutsTest implements CutNodes {
         }
 
         for (long end = 20; end < 100; end += 10) assertThat(cut()).startsWith(10L, 10L, 10L, end, end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOfflinePartitionWithTransactionsHoldsOtherGroupsBackOnlyForTheGracePeriod(boolean hasStalledCommit) {
+        leaderless.add("credits");
+        if (hasStalledCommit) committingMs = 5_000;
+
+        assertThat(cut()).startsWith(10L, 10L, 10L, 20L);
+        nowMs += INTERVAL_MS;
+        assertThat(cut()).startsWith(10L, 10L, 30L, 30L);
+        assertThat(cut()).startsWith(10L, 10L, 40L, 40L);
+        assertThat(requireNonNull(point).recoveryPointMs()).isLessThan(nowMs - INTERVAL_MS);
     }
 
     @Test
@@ -174,7 +189,7 @@ class CutsTest implements CutNodes {
     }
 
     private CutMark markOf(long cutId, Uuid id, Optional<RemoteLog> log) {
-        return new CutMark(cutId, id, 0, epochOf(nameOf(id)), TOPICS.indexOf(nameOf(id)) < 2, 0, -1, log);
+        return new CutMark(cutId, id, 0, epochOf(nameOf(id)), transactional.contains(nameOf(id)), 0, -1, log);
     }
 
     private int epochOf(String topic) {
