@@ -26,6 +26,7 @@ import io.chronik.tiers.restore.RestoreReports;
 import io.chronik.tiers.restore.TopicRestorer;
 import io.chronik.tiers.restore.load.PartitionLoader;
 import io.chronik.tiers.status.StorageParts;
+import io.chronik.tiers.status.UnfinishedTiering;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
@@ -65,6 +66,11 @@ public final class NodeTiers implements TierPart {
         backup.ifPresent(part -> cluster.node().health().add(part::findings));
         cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
         cluster.node().health().add(() -> RestoreReports.findings(cluster));
+        cluster.node()
+                .health()
+                .add(() -> cluster.metadata().controllerId() == cluster.nodeId()
+                        ? UnfinishedTiering.findings(cluster.metadata().image())
+                        : List.of());
         backfill = add(new NodeBackfill(cluster, stores));
         reads = add(new NodeReads(cluster, stores, manifests)).reads();
         add(new TierPart() {
