@@ -3,6 +3,8 @@ package io.chronik.links.source;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.host.config.HostPort;
+import io.chronik.host.names.HostNames;
+import io.chronik.host.names.Lookup;
 import io.chronik.links.source.SourceResponse.Failed;
 import io.chronik.links.source.SourceResponse.Received;
 import java.net.InetAddress;
@@ -63,6 +65,10 @@ public final class SourceClient implements AutoCloseable {
         @Nullable
         Request request;
 
+        /// From before the connection is opened.
+        @Nullable
+        Lookup lookup;
+
         boolean connecting;
         boolean sent;
         boolean hadResponse;
@@ -82,6 +88,9 @@ public final class SourceClient implements AutoCloseable {
     private final Map<String, Connection> byId = new HashMap<>();
     /// Called at the end of [#poll], when this object's state is consistent.
     private final List<Runnable> completions = new ArrayList<>();
+
+    /// Of the connection that is being advanced.
+    private @Nullable Lookup lookup;
 
     private boolean hostUnknown;
 
@@ -213,10 +222,19 @@ public final class SourceClient implements AutoCloseable {
             return throttledMs;
         }
         if (leftMs <= 0 || (connection.connecting && client.connectionFailed(node))) {
-            reset(connection, problems.timedOut(node));
+            boolean isUnresolved = connection.lookup != null && connection.lookup.waitMs() > 0;
+            reset(connection, isUnresolved ? problems.unknownHost(node) : problems.timedOut(node));
             return 0;
         }
         if (connection.sent) return leftMs;
+        // Kafka's client would block in the lookup, and with it the connections to the other brokers.
+        if (connection.lookup == null && !client.isReady(node, nowMs)) {
+            connection.lookup = HostNames.SYSTEM.lookUp(node.host());
+            connection.lookup.whenEnded(this::wakeup);
+        }
+        lookup = connection.lookup;
+        long lookupMs = lookup == null ? 0 : lookup.waitMs();
+        if (lookupMs > 0) return Math.min(leftMs, lookupMs);
         hostUnknown = false;
         if (client.ready(node, nowMs)) {
             connection.connecting = false;
@@ -276,6 +294,7 @@ public final class SourceClient implements AutoCloseable {
     private void complete(Connection connection, SourceResponse response) {
         Request request = connection.request;
         connection.request = null;
+        connection.lookup = null;
         connection.connecting = false;
         connection.sent = false;
         if (request != null) completions.add(() -> request.done().accept(response));
@@ -283,7 +302,7 @@ public final class SourceClient implements AutoCloseable {
 
     private InetAddress[] resolve(String host) throws UnknownHostException {
         hostUnknown = true;
-        InetAddress[] addresses = InetAddress.getAllByName(host);
+        InetAddress[] addresses = requireNonNull(lookup).addresses().toArray(InetAddress[]::new);
         hostUnknown = false;
         return addresses;
     }

@@ -2,6 +2,7 @@ package io.chronik.net.peer;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.tls.OutboundTls;
 import io.chronik.net.transport.Dialer;
 import io.chronik.net.transport.EventLoops;
@@ -9,7 +10,6 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private final int self;
     private final EventLoops loops;
     private final EventLoops dataLoops;
-    private final Executor resolver;
+    private final HostNames names;
     private final PeerAddresses addresses;
     private final Supplier<Optional<String>> clusterId;
     private final ConcurrentHashMap<Key, PeerLink> links = new ConcurrentHashMap<>();
@@ -58,14 +58,13 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private @Nullable EventLoops controllerLoop;
 
     /// Raft and heartbeat connections run on `loops`, and data connections on `dataLoops`, so that records cannot
-    /// delay heartbeats. The caller keeps ownership of both, and closes them after this. `resolver` looks up host
-    /// names and may block. `clusterId` is empty until the cluster is known. `clock` measures how long a peer is
-    /// silent.
+    /// delay heartbeats. The caller keeps ownership of both, and closes them after this. `clusterId` is empty until
+    /// the cluster is known. `clock` measures how long a peer is silent.
     public NettyPeerNetwork(
             int self,
             EventLoops loops,
             EventLoops dataLoops,
-            Executor resolver,
+            HostNames names,
             PeerAddresses addresses,
             Supplier<Optional<String>> clusterId,
             OutboundTls tls,
@@ -75,7 +74,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
         this.self = self;
         this.loops = loops;
         this.dataLoops = dataLoops;
-        this.resolver = resolver;
+        this.names = names;
         this.addresses = addresses;
         this.clusterId = clusterId;
     }
@@ -106,7 +105,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
         boolean isClient = AS_CLIENT.contains(purpose);
         String clientId = isClient ? PeerIdentity.NODE_AS_CLIENT : "chronik-node-" + self;
         int expected = isClient ? PeerIdentity.ANY_NODE : nodeId;
-        Dialer dialer = on.dialer(resolver, tls);
+        Dialer dialer = on.dialer(names, tls);
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
                 clock.on(dialer),
                 DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,

@@ -1,6 +1,7 @@
 package io.chronik.net.transport;
 
 import io.chronik.base.Lane;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.tls.OutboundTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -61,21 +62,21 @@ public final class EventLoops implements AutoCloseable {
         return group;
     }
 
-    /// Picks one of the threads for outbound connections. `resolver` runs the host name lookups, which may block.
-    public Dialer dialer(Executor resolver) {
-        return dialer(resolver, OutboundTls.NONE);
+    /// Picks one of the threads for outbound connections.
+    public Dialer dialer() {
+        return dialer(HostNames.SYSTEM, OutboundTls.NONE);
     }
 
     /// The same with connections that `tls` may encrypt.
-    public Dialer dialer(Executor resolver, OutboundTls tls) {
-        return new NettyDialer(group.next(), clientChannel(), resolver, tls);
+    public Dialer dialer(HostNames names, OutboundTls tls) {
+        return new NettyDialer(group.next(), clientChannel(), names, tls);
     }
 
     /// A lane whose events wait for a turn on each of the threads, so that it stalls if any of them does.
     public Lane throughAll() {
         List<Lane> loops = new ArrayList<>();
         for (EventExecutor loop : group)
-            loops.add(new NettyDialer((EventLoop) loop, clientChannel(), Runnable::run, OutboundTls.NONE));
+            loops.add(new NettyDialer((EventLoop) loop, clientChannel(), HostNames.SYSTEM, OutboundTls.NONE));
         return new AllLoopsLane(List.copyOf(loops));
     }
 

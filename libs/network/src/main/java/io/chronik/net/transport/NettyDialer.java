@@ -2,20 +2,22 @@ package io.chronik.net.transport;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.host.names.HostNames;
+import io.chronik.host.names.Lookup;
 import io.chronik.net.tls.OutboundTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.concurrent.Executor;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -27,17 +29,17 @@ final class NettyDialer implements Dialer {
 
     private final EventLoop loop;
     private final Class<? extends Channel> channelType;
-    private final Executor resolver;
+    private final HostNames names;
     private final OutboundTls tls;
     /// One per dialer, so that the failures of one peer do not suppress those of another.
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.WARN);
     /// Whether the next connection tries the non-preferred choice of TLS or plaintext. Used on the loop.
     private boolean otherWay;
 
-    NettyDialer(EventLoop loop, Class<? extends Channel> channelType, Executor resolver, OutboundTls tls) {
+    NettyDialer(EventLoop loop, Class<? extends Channel> channelType, HostNames names, OutboundTls tls) {
         this.loop = loop;
         this.channelType = channelType;
-        this.resolver = resolver;
+        this.names = names;
         this.tls = tls;
     }
 
@@ -76,32 +78,36 @@ final class NettyDialer implements Dialer {
     @Override
     public OutboundConnection open(HostPort address, int maxFrameBytes, OutboundConnection.Events events) {
         NettyOutboundConnection wire = new NettyOutboundConnection(maxFrameBytes, events);
-        if (isLiteral(address.host())) execute(() -> connect(resolved(address), wire));
-        else
-            resolver.execute(() -> {
-                InetSocketAddress found = resolved(address);
-                execute(() -> connect(found, wire));
-            });
+        Optional<InetAddress> literal = literal(address.host());
+        if (literal.isPresent()) execute(() -> connect(new InetSocketAddress(literal.get(), address.port()), wire));
+        else connectWhenResolved(names.lookUp(address.host()), address.port(), wire);
         return wire;
     }
 
-    private static boolean isLiteral(String host) {
-        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+    private void connectWhenResolved(Lookup lookup, int port, NettyOutboundConnection wire) {
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        Runnable attempt = () -> {
+            if (!isDue.getAndSet(false)) return;
+            try {
+                connect(new InetSocketAddress(lookup.addresses().getFirst(), port), wire);
+            } catch (UnknownHostException unknown) {
+                wire.failed(unknown);
+            }
+        };
+        long waitMs = lookup.waitMs();
+        if (waitMs != Long.MAX_VALUE) after(waitMs, attempt);
+        if (waitMs > 0) lookup.whenEnded(() -> execute(attempt));
     }
 
-    private static InetSocketAddress resolved(HostPort address) {
+    private static Optional<InetAddress> literal(String host) {
         try {
-            return new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
-        } catch (UnknownHostException e) {
-            return InetSocketAddress.createUnresolved(address.host(), address.port());
+            return Optional.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException aName) {
+            return Optional.empty();
         }
     }
 
     private void connect(InetSocketAddress address, NettyOutboundConnection wire) {
-        if (address.isUnresolved()) {
-            wire.failed(new UnknownHostException(address.getHostString()));
-            return;
-        }
         boolean encrypted = switch (tls.mode()) {
             case NEVER -> false;
             case REQUIRED -> true;

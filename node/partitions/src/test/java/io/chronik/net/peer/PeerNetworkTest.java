@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.NetworkSettings;
@@ -26,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,11 +51,14 @@ class PeerNetworkTest {
     private final EventLoops loops = EventLoops.start(2);
     private final Map<Integer, HostPort> addresses = new ConcurrentHashMap<>();
     private final List<SocketServer> servers = new ArrayList<>();
+    private final CompletableFuture<List<InetAddress>> silence = new CompletableFuture<>();
+    private final Set<String> silentNames = ConcurrentHashMap.newKeySet();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
             1,
             loops,
             loops,
-            Runnable::run,
+            new HostNames(
+                    host -> silentNames.contains(host) ? silence.join() : List.of(InetAddress.getLoopbackAddress())),
             node -> Optional.ofNullable(addresses.get(node)),
             () -> Optional.of("cluster"),
             OutboundTls.NONE,
@@ -60,6 +66,7 @@ class PeerNetworkTest {
 
     @AfterEach
     void close() {
+        silence.complete(List.of(InetAddress.getLoopbackAddress()));
         peers.close();
         servers.forEach(server -> server.close(0));
         loops.close();
@@ -104,6 +111,25 @@ class PeerNetworkTest {
         assertThat(((DescribeClusterResponse) answer.body()).data().clusterId()).isEqualTo("cluster");
         for (String host : List.of("127.0.0.1", "localhost"))
             await(peers.to(new HostPort(host, port), Purpose.PROBE).send(describe(), 2_000));
+    }
+
+    @Test
+    void aSilentDnsServerKeepsNoConnectionFromANodeWhoseNameHasResolved() throws Exception {
+        // Given
+        serve(2, PeerNetworkTest::answer);
+        addresses.put(2, new HostPort("alive", addressOf(2).port()));
+        addresses.put(3, new HostPort("dead", addressOf(2).port()));
+        await(peers.to(2, Purpose.RAFT).send(describe(), 5_000));
+
+        // When
+        silentNames.addAll(List.of("alive", "dead"));
+        for (Purpose purpose : Purpose.values()) {
+            var _ = peers.to(3, purpose).send(describe(), 5_000);
+        }
+
+        // Then
+        assertThat(await(peers.to(2, Purpose.REPLICA).send(describe(), 5_000)).body())
+                .isInstanceOf(DescribeClusterResponse.class);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.chronik.server.recovery;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.peer.NettyPeerNetwork;
 import io.chronik.net.transport.EventLoops;
 import io.chronik.quorum.QuorumId;
@@ -56,7 +57,7 @@ final class LiveNodes {
                         as.nodeId(),
                         loops,
                         loops,
-                        threads,
+                        HostNames.SYSTEM,
                         _ -> Optional.empty(),
                         Optional::empty,
                         tls,

@@ -8,6 +8,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.ThreadCounts;
 import io.chronik.host.liveness.LoadMonitor;
 import io.chronik.host.liveness.RunQueue;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.NetworkSettings;
 import io.chronik.net.listener.KafkaListener;
@@ -27,7 +28,6 @@ import io.chronik.tls.InterNodeTls;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -55,15 +55,8 @@ final class NodePeers implements AutoCloseable {
 
     /// Binds the internal listener. Until [#serve] it answers ApiVersions, and DescribeCluster by `looking`.
     ///
-    /// `dataLoops` carry the replicas' fetches and stay the caller's to close, after this. `workers` look up host
-    /// names.
-    NodePeers(
-            NodeConfig config,
-            EventLoops dataLoops,
-            Executor workers,
-            NetworkMeter metrics,
-            InterNodeTls tls,
-            ApiHandler looking)
+    /// `dataLoops` carry the replicas' fetches and stay the caller's to close, after this.
+    NodePeers(NodeConfig config, EventLoops dataLoops, NetworkMeter metrics, InterNodeTls tls, ApiHandler looking)
             throws BindFailure {
         discovery = looking;
         loops = EventLoops.start(ThreadCounts.ofThisProcess().peerLoops());
@@ -76,7 +69,7 @@ final class NodePeers implements AutoCloseable {
                 config.nodeId(),
                 loops,
                 dataLoops,
-                workers,
+                HostNames.SYSTEM,
                 node -> addresses.internalAddress(node),
                 () -> clusterId,
                 tls,
@@ -133,7 +126,7 @@ final class NodePeers implements AutoCloseable {
 
     /// Timers on one of the dedicated event loops.
     Lane clock() {
-        return loops.dialer(Runnable::run);
+        return loops.dialer();
     }
 
     /// The node belongs to a cluster, and knows where the others are.

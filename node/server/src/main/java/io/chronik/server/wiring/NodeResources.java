@@ -72,7 +72,6 @@ public record NodeResources(
                 .onStop(new NodePeers(
                         config,
                         loops,
-                        context.lanes().workers(),
                         context.metrics().network(),
                         node.tls().nodes(),
                         discoveryHandler(config, directory, ownAddress)));

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.ConnectionAuthenticator;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.NetworkSettings;
@@ -49,7 +50,7 @@ class EncryptedPeersTest {
     private final InterNodeTls here = new InterNodeTls();
     private final InterNodeTls there = new InterNodeTls();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
-            1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, LoadAwareClock.realTime());
+            1, loops, loops, HostNames.SYSTEM, _ -> Optional.empty(), Optional::empty, here, LoadAwareClock.realTime());
     private final BlockingQueue<SecurityProtocol> protocols = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.net");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
+import io.chronik.host.names.HostNames;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.NetworkSettings;
 import io.chronik.net.RequestHandler;
@@ -52,7 +53,7 @@ class InternalListenerTest {
             1,
             loops,
             loops,
-            Runnable::run,
+            HostNames.SYSTEM,
             _ -> Optional.empty(),
             Optional::empty,
             OutboundTls.NONE,
