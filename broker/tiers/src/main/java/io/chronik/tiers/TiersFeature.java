@@ -28,6 +28,7 @@ import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.copy.CopyCommit;
 import io.chronik.tiers.node.NodeTiers;
 import io.chronik.tiers.read.NodeReads;
+import io.chronik.tiers.read.ReadSettings;
 import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
@@ -120,6 +121,12 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
                 request -> StorageStatusService.respondToPeer(request, status(cluster)));
         cluster.node().metrics().register(families -> status(cluster).collect(families));
         cluster.node().health().add(() -> status(cluster).findings());
+        cluster.node()
+                .defaults()
+                .add(
+                        NodeReads.CACHE_BYTES,
+                        () -> ReadSettings.defaultCacheBytes(
+                                Runtime.getRuntime().maxMemory()));
     }
 
     private NodeStorageStatus status(ClusterContext cluster) {

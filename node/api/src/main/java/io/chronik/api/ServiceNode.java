@@ -21,6 +21,8 @@ public interface ServiceNode {
 
     HealthChecks health();
 
+    ComputedDefaults defaults();
+
     /// The time that a majority of the nodes agree on.
     WallClock clock();
 

@@ -78,6 +78,12 @@ public final class SqlFeature implements Service {
         QueryHolds holds = new QueryHolds(context, queries);
         context.replicas().addHoldSource(holds);
         Extensions.servePeers(context.apis(), Tags.PEER_QUERY_HOLDS, holds::respondToPeer);
+        context.node()
+                .defaults()
+                .add(
+                        EngineProcesses.THREADS,
+                        () -> EngineProcesses.defaultThreads(
+                                context.memory().children().budget().queryBytes()));
         copies.install(context);
     }
 

@@ -1,13 +1,14 @@
 package io.chronik.cli.balancing;
 
 import io.chronik.admin.cluster.ClusterNodes;
-import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
+import io.chronik.admin.cluster.Topics;
 import io.chronik.commands.client.ClientCommand;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.balancing.BalancingRequest;
 import io.chronik.protocol.balancing.MovesPlan;
+import io.chronik.protocol.balancing.WeakTopics;
 import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -25,10 +26,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replicate",
         description = {
-            "Replicate every topic that has a single replica, as after a single node has grown into a cluster.",
+            "Repair the topics that are weaker than the cluster's default.",
+            "It adds the replicas that they lack, as after a single node has grown into a cluster, and removes a"
+                    + " min.insync.replicas that is lower than the default. `chronik health` names these topics.",
             "For one topic, use `chronik topic alter --replication-factor`."
         },
-        footer = {"", "Examples:", "  chronik cluster replicate --dry-run", "  chronik cluster replicate"})
+        footer = {
+            "",
+            "Examples:",
+            "  chronik cluster replicate --dry-run",
+            "  chronik cluster replicate",
+            "  chronik cluster replicate --exclude scratch"
+        })
 public final class ReplicateCommand extends ClientCommand {
     private static final List<String> DEFAULTS = List.of(
             "default.replication.factor",
@@ -36,14 +45,30 @@ public final class ReplicateCommand extends ClientCommand {
             "transaction.state.log.replication.factor");
 
     /// `status` is `planned`, `moving` or `done`.
-    private record Result(String status, List<String> topics, MovesPlan plan, List<String> notes) {}
+    ///
+    /// @param topics those that get `replicationFactor` replicas
+    /// @param minInSyncTopics those that get the default `min.insync.replicas`
+    private record Result(
+            String status,
+            List<String> topics,
+            int replicationFactor,
+            List<String> minInSyncTopics,
+            MovesPlan plan,
+            List<String> notes) {}
 
     @Option(
             names = {"-r", "--replication-factor", "--replicas"},
             paramLabel = "COUNT",
-            defaultValue = "" + ReplicationOffer.REPLICATION_FACTOR,
-            description = "The number of replicas that the topics get (default: ${DEFAULT-VALUE}).")
-    private int replicationFactor;
+            description =
+                    "The number of replicas that the topics get (default: 3, or default.replication.factor if that is higher, and at most the number of nodes).")
+    private @Nullable Integer replicationFactor;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "TOPIC",
+            split = ",",
+            description = "Leave this topic as it is. Repeatable.")
+    private List<String> excluded = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Show the plan, without changing anything.")
     private boolean dryRun;
@@ -53,7 +78,7 @@ public final class ReplicateCommand extends ClientCommand {
 
     @Override
     protected void checkUsage() {
-        if (replicationFactor < 2) {
+        if (replicationFactor != null && replicationFactor < 2) {
             throw usage("--replication-factor must be at least 2");
         }
         moves.checkUsage(spec.commandLine(), true, "replicating topics");
@@ -61,15 +86,21 @@ public final class ReplicateCommand extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        List<String> topics = PartitionHealth.of(admin).unreplicated();
-        var resize = new BalancingRequest.Resize(topics, replicationFactor, moves.throttle(), dryRun);
+        if (!excluded.isEmpty()) Topics.named(admin, excluded); // A misspelt name would leave its topic unprotected.
         try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            ReplicationOffer offer = ReplicationOffer.toRepair(
+                            admin, () -> client.send(WeakTopics.EXTENSION, new WeakTopics.Request()))
+                    .without(excluded);
+            int factor = replicationFactor == null ? offer.replicationFactor() : replicationFactor;
+            List<String> minInSyncTopics = offer.lackingMinInSync();
+            var resize = new BalancingRequest.Resize(offer.lackingReplicas(factor), factor, moves.throttle(), dryRun);
             MovesPlan plan =
                     client.send(BalancingRequest.EXTENSION, resize).plan().orElseThrow();
+            if (!dryRun) ReplicationOffer.removeMinInSync(admin, minInSyncTopics);
             if (!output.isJson()) BalancingText.print(plan, output.out());
             output.out().flush();
             String status = dryRun ? "planned" : moves.awaitResize(client, output, resize) ? "done" : "moving";
-            Result result = new Result(status, topics, plan, notes(admin));
+            Result result = new Result(status, resize.topics(), factor, minInSyncTopics, plan, notes(admin));
             output.show(result, out -> print(result, out));
         }
         return 0;
@@ -80,7 +111,11 @@ public final class ReplicateCommand extends ClientCommand {
         if (result.status.equals("done") && !result.topics.isEmpty()) {
             String subject =
                     result.topics.size() == 1 ? "1 topic now has " : result.topics.size() + " topics now have ";
-            out.println(subject + replicationFactor + " replicas");
+            out.println(subject + result.replicationFactor + " replicas");
+        }
+        if (!result.minInSyncTopics.isEmpty()) {
+            out.println("the default min.insync.replicas " + (dryRun ? "would apply" : "now applies") + " to "
+                    + String.join(", ", result.minInSyncTopics));
         }
         result.notes.forEach(note -> out.println("note: " + note));
     }

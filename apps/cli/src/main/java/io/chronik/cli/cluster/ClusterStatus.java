@@ -43,7 +43,7 @@ final class ClusterStatus extends ClientCommand {
         return 0;
     }
 
-    private static Status status(Admin admin) {
+    private Status status(Admin admin) {
         ClusterNodes members = ClusterNodes.of(admin);
         Optional<Quorum> quorum = Quorum.of(admin);
         Integer controller = members.controller();
@@ -64,7 +64,8 @@ final class ClusterStatus extends ClientCommand {
                 nodes,
                 quorum,
                 partitions,
-                ReplicationOffer.of(members, partitions).note());
+                ReplicationOffer.of(members, partitions, connection.clientProperties())
+                        .note());
     }
 
     private static void print(Status status, PrintWriter out) {

@@ -43,7 +43,9 @@ public final class HealthCommand extends ClientCommand {
         PartitionHealth partitions = PartitionHealth.of(admin);
         List<String> notes = new ArrayList<>();
         UpgradeProgress.of(admin, members).unfinished().ifPresent(notes::add);
-        ReplicationOffer.of(members, partitions).note().ifPresent(notes::add);
+        ReplicationOffer.of(members, partitions, connection.clientProperties())
+                .note()
+                .ifPresent(notes::add);
         Health health =
                 Health.of(members, partitions, NodeWarnings.of(admin, members)).withNotes(notes);
         output.show(health, out -> {

@@ -3,7 +3,6 @@ package io.chronik.console.api;
 import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
-import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
@@ -12,6 +11,7 @@ import io.chronik.protocol.balancing.BalancingRequest;
 import io.chronik.protocol.balancing.BalancingResponse;
 import io.chronik.protocol.balancing.BalancingStatus;
 import io.chronik.protocol.balancing.MovesPlan;
+import io.chronik.protocol.balancing.WeakTopics;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public record BalancingRoutes(ClientPool clients) {
                         .json(MovesPlan.class, call -> rebalance(call, false)),
                 Route.delete("/v1/balancing/rebalance", WRITE, "Cancels the balancer's moves.")
                         .action(call -> send(call, new BalancingRequest.Cancel())),
-                Route.put("/v1/balancing/replication", WRITE, "Gives three replicas to the topics that have one.")
+                Route.put("/v1/balancing/replication", WRITE, "Repairs the topics that are weaker than the default.")
                         .json(MovesPlan.class, this::replicate));
     }
 
@@ -41,9 +41,14 @@ public record BalancingRoutes(ClientPool clients) {
     }
 
     private MovesPlan replicate(Call call) {
-        List<String> topics = PartitionHealth.of(clients.admin(call)).unreplicated();
-        var resize = new BalancingRequest.Resize(topics, ReplicationOffer.REPLICATION_FACTOR, Optional.empty(), false);
-        return send(call, resize).plan().orElseThrow();
+        ReplicationOffer offer = ReplicationOffer.toRepair(
+                clients.admin(call), () -> clients.send(call, WeakTopics.EXTENSION, new WeakTopics.Request()));
+        List<String> lackingMinInSync = offer.lackingMinInSync();
+        int factor = offer.replicationFactor();
+        var resize = new BalancingRequest.Resize(offer.lackingReplicas(factor), factor, Optional.empty(), false);
+        MovesPlan plan = send(call, resize).plan().orElseThrow();
+        ReplicationOffer.removeMinInSync(clients.admin(call), lackingMinInSync);
+        return plan;
     }
 
     private BalancingResponse send(Call call, BalancingRequest request) {

@@ -22,6 +22,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.WeakTopics;
 import io.chronik.protocol.stats.StatsSample;
 import io.chronik.server.feature.ServingContext;
 import java.util.Collection;
@@ -49,6 +50,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
             int topics,
             int partitions,
             int topicsToReplicate,
+            @Nullable String weakTopics,
             @Nullable List<StatsSample> history,
             @Nullable String upgrade) {}
 
@@ -100,12 +102,15 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
         samples.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
         List<String> warnings =
                 allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? NodeWarnings.of(admin, nodes) : List.of();
+        ReplicationOffer offer = ReplicationOffer.of(
+                nodes, partitions, () -> clients.send(call, WeakTopics.EXTENSION, new WeakTopics.Request()));
         return new Overview(
                 HealthSummary.of(Health.of(nodes, partitions, warnings), nodes.controller() != null, diskFree),
                 nodes.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),
-                ReplicationOffer.of(nodes, partitions).topics().size(),
+                offer.topics().size(),
+                offer.summary().orElse(null),
                 mayDescribe ? StatsSample.ofCluster(samples.values()) : null,
                 UpgradeProgress.of(admin, nodes).unfinished().orElse(null));
     }

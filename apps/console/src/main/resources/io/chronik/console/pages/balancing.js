@@ -93,13 +93,9 @@ export const Balancing = view(({ query, session, may }) =>
   ),
 );
 
-/** Offers to replicate the `topicCount` topics that have a single replica. */
-export const ReplicationOffer = (topicCount, query, session) => [
-  Notice(
-    "soft",
-    `A single replica holds the data of ${some(topicCount, "topic")}, which is offline whenever that node is. `,
-    Opener("Replicate", "replicate", undefined, needs(session, "ALTER")),
-  ),
+/** Offers to repair the topics that are weaker than the default, which `summary` names. */
+export const ReplicationOffer = (summary, query, session) => [
+  Notice("soft", `${summary} `, Opener("Replicate", "replicate", undefined, needs(session, "ALTER"))),
   query.do === "replicate" &&
     Action(
       {
@@ -109,6 +105,6 @@ export const ReplicationOffer = (topicCount, query, session) => [
         then: () => href(["nodes"]),
         command: chronik("cluster replicate"),
       },
-      Soft("Every topic with a single replica gets three, and then takes three times the disk space."),
+      Soft("These topics get the default replicas and min.insync.replicas. Each new replica takes disk space."),
     ),
 ];

@@ -54,7 +54,7 @@ const Overview = view(({ query, session }) => {
     Loaded(overview, (data) => [
       !overview.error && Health(data),
       data.upgrade && Upgrade(data.upgrade),
-      data.topicsToReplicate > 0 && ReplicationOffer(data.topicsToReplicate, query, session),
+      data.topicsToReplicate > 0 && ReplicationOffer(data.weakTopics, query, session),
       Behind(groups.data?.groups),
       data.history &&
         data.topics === 0 &&

@@ -76,7 +76,8 @@ record LinkCreation(ClusterContext cluster) {
                         ControllerSettings.ALL_UP_TO_THREE,
                         true,
                         cluster.node().config().settings().set())
-                .with(cluster.memory().limits().unreported());
+                .with(cluster.memory().limits().unreported())
+                .awaiting(cluster.metadata().members().awaited());
     }
 
     private boolean hasTopics(LinkPlan plan) {

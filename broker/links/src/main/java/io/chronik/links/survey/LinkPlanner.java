@@ -101,7 +101,7 @@ public final class LinkPlanner {
     }
 
     private void planTopic(SourceTopic topic) {
-        int replicationFactor = MirrorTopics.replicationFactor(image, topic);
+        int replicationFactor = MirrorTopics.replicationFactor(settings.members(image), topic);
         topics.add(new LinkPlan.Topic(topic.name(), topic.partitions(), replicationFactor));
         List<String> subject = List.of(topic.name());
         MirrorConfigs configs = new MirrorConfigs(CATALOG, settings.effective(CATALOG, image));

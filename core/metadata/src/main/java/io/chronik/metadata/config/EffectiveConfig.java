@@ -1,5 +1,7 @@
 package io.chronik.metadata.config;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.config.EffectiveSetting.Synonym;
@@ -99,6 +101,14 @@ public final class EffectiveConfig {
                 .orElseThrow(() -> new IllegalArgumentException("no such setting: " + setting));
         String value = inherited(key, own, new ConfigResource(type, "")).value();
         return value == null ? "" : value;
+    }
+
+    /// The `min.insync.replicas` of a topic with that many replicas and no value of its own.
+    public int defaultMinInSync(int replicationFactor) {
+        List<Synonym> found = new ArrayList<>();
+        collectFromNode(found, List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG));
+        if (nobodySet(found)) return replicationFactor >= REPLICAS_FOR_TWO_IN_SYNC ? 2 : 1;
+        return Integer.parseInt(requireNonNull(found.getFirst().value()).strip());
     }
 
     private Optional<String> value(ConfigResource resource, String setting) {

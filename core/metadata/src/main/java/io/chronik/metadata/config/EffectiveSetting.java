@@ -11,6 +11,12 @@ public record EffectiveSetting(ConfigKey key, @Nullable String value, ConfigSour
         synonyms = List.copyOf(synonyms);
     }
 
+    /// With `computed` in the place of the catalog's default, unless it is null or the setting is set.
+    public EffectiveSetting withDefault(@Nullable String computed) {
+        if (computed == null || source != ConfigSource.DEFAULT_CONFIG) return this;
+        return new EffectiveSetting(key, computed, source, List.of(new Synonym(key.name(), computed, source)));
+    }
+
     /// A value of the setting, or of a synonym in that synonym's unit, from one source.
     public record Synonym(String name, @Nullable String value, ConfigSource source) {}
 }

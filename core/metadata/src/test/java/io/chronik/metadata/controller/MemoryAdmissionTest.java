@@ -133,7 +133,8 @@ class MemoryAdmissionTest {
                         .setAssignments(null));
 
         // When
-        var decision = CreatePartitions.decide(request, image, PartitionMutationQuota.NONE, limits);
+        var decision =
+                CreatePartitions.decide(request, image, PartitionMutationQuota.NONE, Images.SETTINGS.with(limits));
 
         // Then
         assertThat(decision.commands()).isEmpty();

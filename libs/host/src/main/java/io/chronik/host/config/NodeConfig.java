@@ -1,6 +1,7 @@
 package io.chronik.host.config;
 
 import io.chronik.log.config.TailOptions;
+import io.chronik.metadata.controller.ControllerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +50,14 @@ public record NodeConfig(
     public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, TailOptions tails) {}
 
     /// The defaults of new topics. A replication factor of 0 means the number of nodes, at most 3.
-    public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {
-        /// The replication factor of a topic that is created without one, in a cluster of `nodeCount` nodes.
-        public int replicationFactor(int nodeCount) {
-            return replicationFactor > 0 ? replicationFactor : Math.clamp(nodeCount, 1, 3);
-        }
+    public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {}
+
+    /// The parts that the controller uses, without memory limits.
+    public ControllerSettings controllerSettings() {
+        return new ControllerSettings(
+                topics.partitions(),
+                topics.replicationFactor() > 0 ? topics.replicationFactor() : ControllerSettings.ALL_UP_TO_THREE,
+                topics.deletable(),
+                settings.set());
     }
 }

@@ -71,7 +71,12 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
     /// The most queries at a time. Fewer run while other children have the memory.
     public int concurrency() {
         if (explicit.concurrency > 0) return explicit.concurrency;
-        return Math.clamp(Math.min(totalBytes / 2, childrenBytes()) / sqlBytes(childrenBytes()), 1, 3);
+        return Math.clamp(Math.min(totalBytes / 2, childrenBytes()) / queryBytes(), 1, 3);
+    }
+
+    /// The size of a query's process while no search process runs.
+    public long queryBytes() {
+        return sqlBytes(childrenBytes());
     }
 
     /// Leaves room for the smallest query, if it can.

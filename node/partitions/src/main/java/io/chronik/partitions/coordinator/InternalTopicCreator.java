@@ -49,13 +49,10 @@ public record InternalTopicCreator(MetadataService metadata, InternalTopic topic
 
     private CreateTopicsRequestData creation() {
 
-        int nodeCount = Math.max(1, (int) metadata.image().nodes().values().stream()
-                .filter(node -> !node.fenced())
-                .count()); // The controller places replicas on these only, and adds more when there are.
         CreatableTopic created = new CreatableTopic()
                 .setName(topic.name())
                 .setNumPartitions(topic.partitionCount())
-                .setReplicationFactor((short) Math.min(topic.replicationFactor(), nodeCount));
+                .setReplicationFactor((short) metadata.members().replicasUpTo(topic.replicationFactor()));
         topic.configs()
                 .forEach((key, value) -> created.configs()
                         .add(new CreatableTopicConfig().setName(key).setValue(value)));

@@ -138,11 +138,7 @@ public final class ControllerRequests {
                             request,
                             context,
                             STRICT_CREATE_PARTITIONS,
-                            quota -> CreatePartitions.decide(
-                                    request,
-                                    context.newest(),
-                                    quota,
-                                    context.settings().memory()),
+                            quota -> CreatePartitions.decide(request, context.newest(), quota, context.settings()),
                             CreatePartitionsResponseData::setThrottleTimeMs),
                     CreatePartitionsResponse::new);
 

@@ -6,6 +6,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.partitions.LogEnds;
@@ -73,6 +74,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerTimeouts timeouts;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
+    private final AwaitedVoters awaitedVoters = new AwaitedVoters();
     private volatile LogEnds logEnds = new LogEnds();
 
     /// By node id, from the heartbeats of this term.
@@ -139,6 +141,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         this.catalog = catalog;
         this.limits = new MutationQuotas(settings.brokerProperties(), System::nanoTime);
         this.timeouts = ControllerTimeouts.of(settings.brokerProperties());
+        image.addListener(awaitedVoters);
     }
 
     /// Sets how a new controller detects nodes whose process has exited. Call it before the quorum starts. Without
@@ -173,6 +176,16 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     }
 
     @Override
+    public Members members() {
+        ClusterImage current = image.current();
+        return settingsFor(current).members(current);
+    }
+
+    private ControllerSettings settingsFor(ClusterImage newest) {
+        return settings.awaiting(awaitedVoters.among(raft.position().voters(), newest));
+    }
+
+    @Override
     public int controllerId() {
         return controllerId;
     }
@@ -196,7 +209,14 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                         originOf(spec),
                         newest -> decider.decide(
                                 request,
-                                new Context(newest, settings, catalog, limits, diskReports(), logEnds, clock.nowMs())));
+                                new Context(
+                                        newest,
+                                        settingsFor(newest),
+                                        catalog,
+                                        limits,
+                                        diskReports(),
+                                        logEnds,
+                                        clock.nowMs())));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 forwardToQuorum(
                         spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));

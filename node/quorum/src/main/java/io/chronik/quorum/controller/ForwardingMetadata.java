@@ -1,6 +1,7 @@
 package io.chronik.quorum.controller;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.response.ErrorResponses;
 import io.chronik.quorum.AppliedImage;
@@ -55,6 +56,11 @@ public final class ForwardingMetadata implements MetadataService {
     @Override
     public int controllerId() {
         return local.controllerId();
+    }
+
+    @Override
+    public Members members() {
+        return local.members();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.chronik.quorum.controller;
 
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.source.ClusterMetadata;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -9,6 +10,11 @@ public interface MetadataService extends ClusterMetadata {
     /// The same service without forwarding: its requests fail with NOT_CONTROLLER unless this node is the controller.
     default MetadataService local() {
         return this;
+    }
+
+    /// The members in the current image.
+    default Members members() {
+        return Members.of(image());
     }
 
     /// Submits a request to the controller. The future completes when the decision is committed and this node has

@@ -9,8 +9,11 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.topics.TopicDefaults;
 import io.chronik.quorum.controller.ControllerService;
 import io.chronik.quorum.membership.ControllerSession;
 import io.chronik.server.extension.ControllerDecision;
@@ -47,8 +50,21 @@ public final class Balancing {
                 Tags.BALANCING,
                 () -> new BalancingService(cluster.metadata(), image -> settings(cluster, image)));
         ControllerDecision.serve(cluster, Tags.BALANCING, () -> BalancingService.DECISION);
+        Extensions.serve(cluster, Tags.WEAK_TOPICS, () -> new WeakTopicsService(() -> topicDefaults(cluster)));
+        cluster.node()
+                .metrics()
+                .register(families -> families.gauge(
+                                "chronik_topics_weaker_than_default",
+                                "Topics with fewer replicas or a lower min.insync.replicas than the default. Every node reports the same.")
+                        .add(topicDefaults(cluster).weakTopics().size()));
         cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
         cluster.metadata().addListener(new Balancing(cluster, session, store, trashBytes)::onImage);
+    }
+
+    private static TopicDefaults topicDefaults(ClusterContext cluster) {
+        Members members = cluster.metadata().members();
+        ControllerSettings settings = cluster.node().config().controllerSettings();
+        return new TopicDefaults(members, settings, settings.effective(new KafkaConfigCatalog(), members.image()));
     }
 
     /// Only the controller has disk reports, so only it has findings.

@@ -2,6 +2,7 @@ package io.chronik.server.feature;
 
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.quorum.controller.ControllerRequest;
 import io.chronik.quorum.controller.MetadataService;
@@ -26,6 +27,11 @@ record GuardedMetadata(MetadataService metadata, FeatureGuard guard) implements 
     @Override
     public int controllerId() {
         return metadata.controllerId();
+    }
+
+    @Override
+    public Members members() {
+        return metadata.members();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.chronik.server.feature;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
 import io.chronik.api.ServiceNode;
@@ -20,6 +21,7 @@ public record NodeContext(
         Router router,
         NodeMetrics metrics,
         HealthChecks health,
+        ComputedDefaults defaults,
         Lifecycle lifecycle,
         FeatureGuard guard)
         implements ServiceNode {
@@ -33,6 +35,7 @@ public record NodeContext(
                 router.guardedBy(feature),
                 metrics.guardedBy(feature),
                 health.guardedBy(feature),
+                defaults.guardedBy(feature),
                 lifecycle,
                 feature);
     }

@@ -7,6 +7,7 @@ import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.replication.WallClock;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
@@ -23,6 +24,16 @@ public final class NodeTrash {
         this.cluster = cluster;
         this.files = new Lazy<>(() -> new TrashFiles(store.closed(), cluster.metadata()));
         this.sweeper = new Lazy<>(() -> new TrashSweeper(cluster, store, files.get(), clock));
+        cluster.node()
+                .defaults()
+                .add(
+                        TrashSettings.MIN_FREE_BYTES,
+                        () -> TrashSweeper.defaultMinFreeBytes(cluster.node()
+                                .config()
+                                .storage()
+                                .directory()
+                                .toFile()
+                                .getTotalSpace()));
     }
 
     /// Call in the install phase.

@@ -164,7 +164,11 @@ final class TrashSweeper {
                         cluster.node().config().settings().set())
                 .nodeValue(TrashSettings.MIN_FREE_BYTES)
                 .map(value -> Long.parseLong(value.strip()))
-                .orElse(Math.min(DEFAULT_MIN_FREE_BYTES, usage.totalBytes() / SMALL_DISK_SHARE));
+                .orElse(defaultMinFreeBytes(usage.totalBytes()));
+    }
+
+    static long defaultMinFreeBytes(long diskBytes) {
+        return Math.min(DEFAULT_MIN_FREE_BYTES, diskBytes / SMALL_DISK_SHARE);
     }
 
     /// The decision visits all topics, so it is made only if the metadata has changed or a topic has expired.

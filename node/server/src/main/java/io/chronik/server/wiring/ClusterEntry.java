@@ -6,7 +6,6 @@ import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.net.transport.BindFailure;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.RaftSettings;
@@ -77,7 +76,7 @@ public record ClusterEntry(NodeResources resources) {
                 identity.equals(found) ? raft : withKnownPeers(raft, addressChange.addresses()),
                 raftPeers(raft, addressChange.addresses()),
                 timers,
-                controllerSettings().with(resources.memory().limits()),
+                config().controllerSettings().with(resources.memory().limits()),
                 new KafkaConfigCatalog(),
                 peers.clocks().sessions().on(lanes.lane("controller", peers.clock())),
                 lanes.lane("images"),
@@ -205,14 +204,5 @@ public record ClusterEntry(NodeResources resources) {
 
     private static InetSocketAddress unresolved(HostPort address) {
         return InetSocketAddress.createUnresolved(address.host(), address.port());
-    }
-
-    private ControllerSettings controllerSettings() {
-        int replicas = config().topics().replicationFactor();
-        return new ControllerSettings(
-                config().topics().partitions(),
-                replicas > 0 ? replicas : ControllerSettings.ALL_UP_TO_THREE,
-                config().topics().deletable(),
-                config().settings().set());
     }
 }

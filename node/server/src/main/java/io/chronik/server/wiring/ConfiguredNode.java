@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
 import io.chronik.host.config.NodeConfig;
@@ -61,7 +62,15 @@ public record ConfiguredNode(
         ClusterClock clock = ClusterClock.ofThisMachine();
         metrics.register(families -> ClockReport.collect(families, clock));
         NodeContext context = new NodeContext(
-                config, lanes, clock, http.router(), metrics, new HealthChecks(), lifecycle, FeatureGuard.REQUIRED);
+                config,
+                lanes,
+                clock,
+                http.router(),
+                metrics,
+                new HealthChecks(),
+                new ComputedDefaults(),
+                lifecycle,
+                FeatureGuard.REQUIRED);
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());

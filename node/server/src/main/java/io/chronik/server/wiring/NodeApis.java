@@ -1,11 +1,15 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
+import io.chronik.api.memory.ProcessBudget;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.MemoryKind;
+import io.chronik.host.config.ClusterConfig;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
+import io.chronik.net.NetworkSettings;
 import io.chronik.partitions.api.ApiVersionsHandler;
 import io.chronik.partitions.api.Apis;
 import io.chronik.partitions.api.RequestInterceptor;
@@ -47,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Builds the handlers of the client listeners: the core APIs and those of the features. ApiVersions advertises
@@ -88,8 +93,31 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(node.metadata()).ofClients();
         handlers.keySet()
                 .retainAll(CoreAuthorization.all().map(ApiAuthorization::api).toList());
-        handlers.putAll(new ConfigApis(node.metadata(), config(), generatedSettings(), workers()).handlers());
+        handlers.putAll(new ConfigApis(node.metadata(), config(), generatedSettings(), computedDefaults(), workers())
+                .handlers());
         handlers.forEach(apis::add);
+    }
+
+    /// Adds those of the core to those of the features.
+    private ComputedDefaults computedDefaults() {
+        ComputedDefaults defaults = node.resources().node().context().defaults();
+        Supplier<ProcessBudget> budget =
+                () -> node.resources().memory().children().budget();
+        ClusterConfig.Replication replication = config().cluster().replication();
+        defaults.add("chronik.cluster.id", () -> node.metadata().clusterId());
+        defaults.add(
+                "chronik.tail.memory.bytes", () -> config().storage().tails().memoryBytes());
+        defaults.add(
+                "queued.max.request.bytes", () -> NetworkSettings.defaults().requestMemoryBytes());
+        defaults.add(
+                "replica.fetch.wait.max.ms",
+                () -> Math.min(replication.fetchWaitMaxMs(), replication.lagTimeMaxMs() / 4));
+        defaults.add("replica.selector.class", () -> "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+        defaults.add(ProcessBudget.TOTAL, () -> budget.get().totalBytes());
+        defaults.add(ProcessBudget.SQL_MEMORY, () -> budget.get().queryBytes());
+        defaults.add(ProcessBudget.SQL_CONCURRENCY, () -> budget.get().concurrency());
+        defaults.add(ProcessBudget.SEARCH_HEAP, () -> budget.get().searchHeapBytes());
+        return defaults;
     }
 
     private GeneratedSettings generatedSettings() {

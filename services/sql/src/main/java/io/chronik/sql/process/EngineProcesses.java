@@ -26,7 +26,8 @@ import org.apache.kafka.common.utils.Utils;
 public final class EngineProcesses implements AutoCloseable {
     public static final String MEMORY = ProcessBudget.SQL_MEMORY;
     static final String LIBRARY_DIRECTORY = "chronik.sql.library.dir";
-    private static final String THREADS = "chronik.sql.threads";
+    public static final String THREADS = "chronik.sql.threads";
+
     private static final String LAUNCHER = "io.chronik.sql.child.EngineLauncher";
     private static final String CODECS = "codecs";
 
@@ -123,10 +124,14 @@ public final class EngineProcesses implements AutoCloseable {
         }
     }
 
+    /// Of a query whose process has that much memory.
+    public static int defaultThreads(long residentBytes) {
+        return new EngineMemory(residentBytes)
+                .defaultThreads(Runtime.getRuntime().availableProcessors());
+    }
+
     private QueryLimits limits(EngineMemory memory) {
-        int threads = settings.text(THREADS)
-                .map(Integer::parseInt)
-                .orElse(memory.defaultThreads(Runtime.getRuntime().availableProcessors()));
+        int threads = settings.text(THREADS).map(Integer::parseInt).orElse(defaultThreads(memory.residentBytes()));
         return new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"));
     }
 

@@ -74,15 +74,15 @@ public final class TopicCreation {
     /// Adds what `image` lacks of the topic. The remote logs come first, so that no replica leads without its own, even
     /// if only a prefix of the commands is committed.
     TopicOrigin add(TopicPlan plan) {
-        int factor = Math.min(plan.replicationFactor(), image.nodes().size());
+        int factor = settings.members(image).replicasUpTo(plan.replicationFactor());
         TopicOrigin origin = withNotes(plan, factor);
         int first =
                 image.topic(plan.id()).map(topic -> topic.partitions().size()).orElse(0);
         if (first >= plan.partitions().size()) return origin;
 
         List<PartitionImage> partitions = new ArrayList<>();
-        for (PartitionImage placed :
-                new NewPartitions(image).placed(first, plan.partitions().size() - first, factor, placedCount)) {
+        for (PartitionImage placed : new NewPartitions(settings.members(image))
+                .placed(first, plan.partitions().size() - first, factor, placedCount)) {
             int index = first + partitions.size();
             TopicPlan.Start start = plan.partitions().get(index);
             // The followers of a loading leader lack its records, so they must not be elected.

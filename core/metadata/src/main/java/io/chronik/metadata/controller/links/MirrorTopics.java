@@ -7,6 +7,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.controller.topics.CreatePartitions;
 import io.chronik.metadata.controller.topics.CreateTopics;
 import io.chronik.metadata.controller.topics.PartitionMutationQuota;
@@ -88,10 +89,8 @@ public final class MirrorTopics {
     }
 
     /// That of the source, or the number of nodes if this cluster is smaller.
-    public static int replicationFactor(ClusterImage image, SourceTopic topic) {
-        long nodes =
-                image.nodes().values().stream().filter(node -> !node.draining()).count();
-        return Math.clamp(nodes, 1, Math.max(1, topic.replicationFactor()));
+    public static int replicationFactor(Members members, SourceTopic topic) {
+        return members.replicasUpTo(topic.replicationFactor());
     }
 
     private void follow(SourceTopic source, TopicIds ids) {
@@ -118,7 +117,7 @@ public final class MirrorTopics {
     }
 
     private void create(SourceTopic source, Uuid id) {
-        int replicationFactor = replicationFactor(image, source);
+        int replicationFactor = replicationFactor(settings.members(image), source);
         CreatableTopic topic = new CreatableTopic()
                 .setName(source.name())
                 .setNumPartitions(source.partitions())
@@ -146,7 +145,7 @@ public final class MirrorTopics {
                         .setAssignments(null));
         // Without the link, the rule against adding partitions to its mirrors does not apply.
         ClusterImage unlinked = image.apply(new LinkCommand.RemoveLink(link.name()));
-        var grown = CreatePartitions.decide(request, unlinked, PartitionMutationQuota.NONE, settings.memory());
+        var grown = CreatePartitions.decide(request, unlinked, PartitionMutationQuota.NONE, settings);
         var result = grown.reply().results().getFirst();
         check(result.errorCode(), result.errorMessage());
         grown.commands().forEach(this::add);

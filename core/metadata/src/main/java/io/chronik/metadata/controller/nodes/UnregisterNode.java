@@ -2,7 +2,6 @@ package io.chronik.metadata.controller.nodes;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashCommand;
@@ -42,41 +41,41 @@ public final class UnregisterNode {
     /// @throws InvalidRequestException if it cannot be removed; the message names the topics that need it
     public static Decision<Boolean> decide(
             int nodeId, ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
-        NodeImage node = image.node(nodeId)
-                .orElseThrow(() ->
-                        new BrokerIdNotRegisteredException("Broker ID " + nodeId + " is not currently registered."));
-        return new UnregisterNode(image, settings, catalog).remove(node);
+        // A voter of a new cluster gets replicas before it registers, which it may never do.
+        if (image.node(nodeId).isEmpty() && image.replicas().replicasOn(nodeId) == 0)
+            throw new BrokerIdNotRegisteredException("Broker ID " + nodeId + " is not currently registered.");
+        return new UnregisterNode(image, settings, catalog).remove(nodeId);
     }
 
-    private Decision<Boolean> remove(NodeImage node) {
-        if (!node.fenced()) {
-            throw new InvalidRequestException("Node " + node.id() + " is running; stop it before you remove it.");
+    private Decision<Boolean> remove(int nodeId) {
+        if (image.node(nodeId).filter(node -> !node.fenced()).isPresent()) {
+            throw new InvalidRequestException("Node " + nodeId + " is running; stop it before you remove it.");
         }
         Set<String> needed = new TreeSet<>();
         List<Command> commands = new ArrayList<>();
         IntPredicate mayLead = new PartitionElections(image, _ -> false)::mayLead;
-        for (TopicImage topic : image.topicsOf(node.id())) {
+        for (TopicImage topic : image.topicsOf(nodeId)) {
             int minInSync = minInSync(topic);
             for (int index = 0; index < topic.partitions().size(); index++) {
                 PartitionImage state = topic.partitions().get(index);
-                if (!state.replicas().contains(node.id())) continue;
-                if (!dispensable(node.id(), state, minInSync)) {
+                if (!state.replicas().contains(nodeId)) continue;
+                if (!dispensable(nodeId, state, minInSync)) {
                     needed.add(topic.name());
                     continue;
                 }
-                commands.add(new Command.AssignPartition(topic.id(), index, without(node.id(), state, mayLead)));
+                commands.add(new Command.AssignPartition(topic.id(), index, without(nodeId, state, mayLead)));
             }
         }
-        if (!needed.isEmpty()) throw new InvalidRequestException(rejection(node.id(), needed));
-        forgetDrain(node).ifPresent(commands::add);
-        commands.addAll(TrashCommand.onDataLost(image, node.id()));
-        commands.add(new Command.RemoveNode(node.id(), node.epoch()));
+        if (!needed.isEmpty()) throw new InvalidRequestException(rejection(nodeId, needed));
+        forgetDrain(nodeId).ifPresent(commands::add);
+        commands.addAll(TrashCommand.onDataLost(image, nodeId));
+        image.node(nodeId).ifPresent(node -> commands.add(new Command.RemoveNode(nodeId, node.epoch())));
         return new Decision<>(commands, true);
     }
 
     /// So that the node isn't drained from the start if it ever comes back.
-    private Optional<Command> forgetDrain(NodeImage node) {
-        ConfigResource settings = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node.id()));
+    private Optional<Command> forgetDrain(int nodeId) {
+        ConfigResource settings = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(nodeId));
         return image.configOf(settings).containsKey(ConfigAlteration.DRAIN)
                 ? Optional.of(new Command.SetConfig(settings, new TreeMap<>(), List.of(ConfigAlteration.DRAIN)))
                 : Optional.empty();

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Chooses the nodes that gain or lose a replica, so that partitions span as many racks as possible and the nodes'
 /// replica counts stay close. Each choice takes the earlier ones into account.
@@ -25,8 +26,17 @@ public final class ReplicaTargets {
 
     /// A node that takes replicas and is none of `excluded`; `kept` are the replicas that stay.
     Optional<Integer> next(List<Integer> kept, Collection<Integer> excluded) {
+        return next(kept, excluded, NodeImage::takesReplicas);
+    }
+
+    /// For a choice that cannot wait: a node that is down, if no other is left.
+    Optional<Integer> nextEvenIfDown(List<Integer> kept) {
+        return next(kept, kept).or(() -> next(kept, kept, node -> !node.draining()));
+    }
+
+    private Optional<Integer> next(List<Integer> kept, Collection<Integer> excluded, Predicate<NodeImage> eligible) {
         Optional<Integer> target = image.nodes().values().stream()
-                .filter(NodeImage::takesReplicas)
+                .filter(eligible)
                 .map(NodeImage::id)
                 .filter(node -> !excluded.contains(node))
                 .min(Comparator.<Integer, Boolean>comparing(node -> racks.isShared(kept, node))

@@ -107,7 +107,7 @@ public final class RestoredPartitions {
         // A reassignment that has lost a node is abandoned, and all remaining replicas stay.
         List<Integer> replicas = new ArrayList<>(Reassignments.without(trashed.replicas(), gone));
         while (replicas.size() < Reassignments.target(trashed).size()) {
-            Optional<Integer> next = targets.next(replicas, replicas);
+            Optional<Integer> next = targets.nextEvenIfDown(replicas);
             if (next.isEmpty()) break;
             replicas.add(next.get());
         }

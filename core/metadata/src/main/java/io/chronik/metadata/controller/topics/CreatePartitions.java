@@ -6,9 +6,10 @@ import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.link.MirrorRules;
-import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,16 +27,19 @@ import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartit
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// CreatePartitions: adds partitions to topics. New partitions get the replication factor of partition 0.
+/// CreatePartitions: adds partitions to topics. New partitions get the replication factor of partition 0,
+/// without the replicas that a reassignment is about to remove.
 public final class CreatePartitions {
     private final ClusterImage image;
+    private final Members members;
     private final List<Command> commands = new ArrayList<>();
 
     private final PartitionMutationQuota quota;
     private final MetadataAdmission admission;
 
-    private CreatePartitions(ClusterImage image, PartitionMutationQuota quota, MemoryLimits memory) {
-        this.admission = new MetadataAdmission(image, memory);
+    private CreatePartitions(ClusterImage image, PartitionMutationQuota quota, ControllerSettings settings) {
+        this.admission = new MetadataAdmission(image, settings.memory());
+        this.members = settings.members(image);
         this.image = image;
         this.quota = quota;
     }
@@ -47,11 +51,11 @@ public final class CreatePartitions {
             CreatePartitionsRequestData request,
             ClusterImage image,
             PartitionMutationQuota quota,
-            MemoryLimits memory) {
+            ControllerSettings settings) {
         if (additional(request, image) > CreateTopics.MAX_PARTITIONS_PER_REQUEST)
             throw new PolicyViolationException(
                     "More than " + CreateTopics.MAX_PARTITIONS_PER_REQUEST + " additional partitions in one request.");
-        CreatePartitions decision = new CreatePartitions(image, quota, memory);
+        CreatePartitions decision = new CreatePartitions(image, quota, settings);
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         Set<String> repeated = CreateTopics.repeated(request.topics().stream().map(CreatePartitionsTopic::name));
         for (String name : repeated) {
@@ -117,9 +121,9 @@ public final class CreatePartitions {
     }
 
     private List<PartitionImage> partitions(CreatePartitionsTopic requested, TopicImage topic, int additional) {
-        NewPartitions fresh = new NewPartitions(image);
+        NewPartitions fresh = new NewPartitions(members);
         int first = topic.partitions().size();
-        int replicationFactor = topic.partitions().getFirst().replicas().size();
+        int replicationFactor = topic.replicationFactor();
         List<CreatePartitionsAssignment> assignments = requested.assignments();
         if (assignments == null) {
             return fresh.placed(first, additional, replicationFactor, topic.id().getMostSignificantBits());

@@ -4,7 +4,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
@@ -12,6 +11,7 @@ import io.chronik.metadata.config.EffectiveSetting;
 import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.configs.TieringCheck;
@@ -57,7 +57,6 @@ public final class CreateTopics {
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     private static final int DEFAULT = -1;
-    private static final int MAX_DEFAULT_REPLICATION_FACTOR = 3;
 
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
@@ -226,21 +225,16 @@ public final class CreateTopics {
             throw new InvalidPartitionsException("Number of partitions was set to an invalid non-positive value.");
         }
         int count = topic.numPartitions() == DEFAULT ? settings.numPartitions() : topic.numPartitions();
-        int replicationFactor =
-                topic.replicationFactor() == DEFAULT ? defaultReplicationFactor() : topic.replicationFactor();
+        Members members = settings.members(image);
+        int replicationFactor = topic.replicationFactor() == DEFAULT
+                ? settings.defaultReplicationFactor(members)
+                : topic.replicationFactor();
         try {
-            return new NewPartitions(image).placed(0, count, replicationFactor, id.getMostSignificantBits());
+            return new NewPartitions(members).placed(0, count, replicationFactor, id.getMostSignificantBits());
         } catch (InvalidReplicationFactorException tooFew) {
             throw new InvalidReplicationFactorException(
                     "Unable to replicate the partition " + replicationFactor + " time(s): " + tooFew.getMessage());
         }
-    }
-
-    private int defaultReplicationFactor() {
-        if (settings.replicationFactor() != ControllerSettings.ALL_UP_TO_THREE) return settings.replicationFactor();
-        long live =
-                image.nodes().values().stream().filter(NodeImage::mayJoinIsr).count();
-        return Math.clamp(live, 1, MAX_DEFAULT_REPLICATION_FACTOR);
     }
 
     private List<PartitionImage> assigned(CreatableTopic topic) {
@@ -252,7 +246,7 @@ public final class CreateTopics {
             throw new InvalidRequestException(
                     "A manual partition assignment was specified, but numPartitions was not set to -1.");
         }
-        NewPartitions fresh = new NewPartitions(image);
+        NewPartitions fresh = new NewPartitions(settings.members(image));
         SortedMap<Integer, PartitionImage> byIndex = new TreeMap<>();
         int replicationFactor =
                 topic.assignments().iterator().next().brokerIds().size();

@@ -1,8 +1,8 @@
 package io.chronik.metadata.controller.topics;
 
-import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.controller.Members;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,13 +11,14 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
 /// Assigns the replicas of new partitions, either automatically or as the client specifies.
-public record NewPartitions(ClusterImage image) {
+public record NewPartitions(Members members) {
     private static final String ALL_FENCED = " are fenced or in controlled shutdown.";
 
     /// @throws InvalidReplicationFactorException when there are too few nodes
     public List<PartitionImage> placed(int firstPartition, int count, int replicationFactor, long seed) {
         List<PartitionImage> partitions = new ArrayList<>(count);
-        for (List<Integer> replicas : new ReplicaPlacer(image, seed).place(firstPartition, count, replicationFactor)) {
+        for (List<Integer> replicas :
+                new ReplicaPlacer(members, seed).place(firstPartition, count, replicationFactor)) {
             partitions.add(PartitionImage.fresh(replicas, live(replicas)));
         }
         return partitions;
@@ -31,7 +32,7 @@ public record NewPartitions(ClusterImage image) {
         }
         Set<Integer> seen = new HashSet<>();
         for (int replica : replicas.stream().sorted().toList()) {
-            if (!image.nodes().containsKey(replica)) {
+            if (!members.contains(replica)) {
                 throw new InvalidReplicaAssignmentException("The manual partition assignment includes broker " + replica
                         + ", but no such broker is registered.");
             }
@@ -56,7 +57,7 @@ public record NewPartitions(ClusterImage image) {
     private List<Integer> live(List<Integer> replicas) {
         List<Integer> live = new ArrayList<>(replicas.size());
         for (int replica : replicas) {
-            NodeImage node = image.nodes().get(replica);
+            NodeImage node = members.image().nodes().get(replica);
             if (node != null && node.mayJoinIsr()) live.add(replica);
         }
         return live;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.controller.Images;
 import java.util.List;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -30,7 +30,7 @@ class CreatePartitionsTest {
         ClusterImage after = applied(
                 image,
                 CreatePartitions.decide(
-                        request(topic("orders", 5)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
+                        request(topic("orders", 5)), image, PartitionMutationQuota.NONE, Images.SETTINGS));
 
         // Then
         assertThat(after.topic("orders").orElseThrow().partitions())
@@ -45,10 +45,7 @@ class CreatePartitionsTest {
     void validateOnlyChangesNothing() {
         // When
         Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
-                request(topic("orders", 5)).setValidateOnly(true),
-                image,
-                PartitionMutationQuota.NONE,
-                MemoryLimits.NONE);
+                request(topic("orders", 5)).setValidateOnly(true), image, PartitionMutationQuota.NONE, Images.SETTINGS);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.NONE);
@@ -65,7 +62,7 @@ class CreatePartitionsTest {
     void otherCountsAreRefused(String name, int count, Errors expected) {
         // When
         Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
-                request(topic(name, count)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+                request(topic(name, count)), image, PartitionMutationQuota.NONE, Images.SETTINGS);
 
         // Then
         assertThat(error(decision)).isEqualTo(expected);
@@ -79,11 +76,11 @@ class CreatePartitionsTest {
         CreatePartitionsRequestData more = request(topic("orders", 3 + CreateTopics.MAX_PARTITIONS_PER_REQUEST));
 
         // When
-        Errors taken = error(CreatePartitions.decide(most, image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
+        Errors taken = error(CreatePartitions.decide(most, image, PartitionMutationQuota.NONE, Images.SETTINGS));
 
         // Then
         assertThat(taken).isEqualTo(Errors.NONE);
-        assertThatThrownBy(() -> CreatePartitions.decide(more, image, PartitionMutationQuota.NONE, MemoryLimits.NONE))
+        assertThatThrownBy(() -> CreatePartitions.decide(more, image, PartitionMutationQuota.NONE, Images.SETTINGS))
                 .isInstanceOf(PolicyViolationException.class);
     }
 
@@ -96,7 +93,7 @@ class CreatePartitionsTest {
 
         // When
         Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
-                request(topic(name, 51)), coordinated, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+                request(topic(name, 51)), coordinated, PartitionMutationQuota.NONE, Images.SETTINGS);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.INVALID_PARTITIONS);
@@ -109,17 +106,14 @@ class CreatePartitionsTest {
                 request(assigned(topic("orders", 3), List.of(3, 1))),
                 image,
                 PartitionMutationQuota.NONE,
-                MemoryLimits.NONE);
+                Images.SETTINGS);
         Decision<CreatePartitionsResponseData> tooFew = CreatePartitions.decide(
                 request(assigned(topic("orders", 4), List.of(3, 1))),
                 image,
                 PartitionMutationQuota.NONE,
-                MemoryLimits.NONE);
+                Images.SETTINGS);
         Decision<CreatePartitionsResponseData> uneven = CreatePartitions.decide(
-                request(assigned(topic("orders", 3), List.of(3))),
-                image,
-                PartitionMutationQuota.NONE,
-                MemoryLimits.NONE);
+                request(assigned(topic("orders", 3), List.of(3))), image, PartitionMutationQuota.NONE, Images.SETTINGS);
 
         // Then
         assertThat(applied(image, taken)

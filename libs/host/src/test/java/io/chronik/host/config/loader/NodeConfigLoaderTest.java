@@ -9,6 +9,7 @@ import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,7 @@ class NodeConfigLoaderTest {
         assertThat(config.listeners().httpAddress()).contains(new HostPort("127.0.0.1", 8080));
         assertThat(config.storage().directory()).isEqualTo(Path.of("./chronik-data"));
         assertThat(config.topics().partitions()).isEqualTo(1);
-        assertThat(config.topics().replicationFactor(1)).isEqualTo(1);
-        assertThat(config.topics().replicationFactor(5)).isEqualTo(3);
+        assertThat(config.controllerSettings().replicationFactor()).isEqualTo(ControllerSettings.ALL_UP_TO_THREE);
         assertThat(config.settings().set()).isEmpty();
         assertThat(config.notices()).isEmpty();
     }

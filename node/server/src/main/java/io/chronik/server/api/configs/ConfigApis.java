@@ -1,5 +1,6 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.validation.DynamicConfigValidator;
@@ -18,13 +19,18 @@ import org.apache.kafka.common.protocol.ApiMessage;
 ///
 /// @param own the settings whose values the node generates
 /// @param workers runs DescribeConfigs, whose response can have thousands of entries
-public record ConfigApis(MetadataService metadata, NodeConfig config, GeneratedSettings own, Executor workers) {
+public record ConfigApis(
+        MetadataService metadata,
+        NodeConfig config,
+        GeneratedSettings own,
+        ComputedDefaults defaults,
+        Executor workers) {
     public Map<ApiKeys, ApiHandler> handlers() {
         KafkaConfigCatalog catalog = new KafkaConfigCatalog();
         DynamicConfigValidator check = new DynamicConfigValidator(catalog, config);
         return Map.of(
                 ApiKeys.DESCRIBE_CONFIGS,
-                new DescribeConfigsHandler(metadata, catalog, config, own, workers),
+                new DescribeConfigsHandler(metadata, catalog, config, own, defaults, workers),
                 ApiKeys.ALTER_CONFIGS,
                 alter(ControllerRequests.ALTER_CONFIGS, AlterConfigs.REPLACING, check),
                 ApiKeys.INCREMENTAL_ALTER_CONFIGS,

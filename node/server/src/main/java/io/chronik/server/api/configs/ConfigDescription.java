@@ -7,7 +7,9 @@ import io.chronik.metadata.config.EffectiveSetting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -22,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// Builds the DescribeConfigs entries of resources from one metadata image. For a resource that cannot be
 /// described, it throws the `ApiException` with the error code.
 record ConfigDescription(
-        ClusterImage image, EffectiveConfig effective, int nodeId, boolean withSynonyms, boolean withDocumentation) {
+        ClusterImage image,
+        EffectiveConfig effective,
+        Supplier<Map<String, String>> computedDefaults,
+        int nodeId,
+        boolean withSynonyms,
+        boolean withDocumentation) {
 
     /// `names` null or empty means all.
     List<DescribeConfigsResourceResult> of(ConfigResource.Type type, String name, @Nullable List<String> names) {
@@ -59,7 +66,11 @@ record ConfigDescription(
     private List<EffectiveSetting> node(String name) {
         if (name.isEmpty()) return effective.allNodes();
         requireThisNode(name, " or empty string");
-        return effective.node().stream().map(KafkaConfigView::ofBroker).toList();
+        Map<String, String> defaults = computedDefaults.get();
+        return effective.node().stream()
+                .map(setting -> setting.withDefault(defaults.get(setting.key().name())))
+                .map(KafkaConfigView::ofBroker)
+                .toList();
     }
 
     private void requireThisNode(String name, String alternative) {

@@ -1,9 +1,11 @@
 package io.chronik.server.api.configs;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.topics.TopicDefaults;
 import io.chronik.net.ClientRequest;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
@@ -26,7 +28,12 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /// DescribeConfigs (KIP-133, KIP-226, KIP-569): the effective configs of topics, groups, this node and its loggers.
 record DescribeConfigsHandler(
-        MetadataService metadata, KafkaConfigCatalog catalog, NodeConfig node, GeneratedSettings own, Executor workers)
+        MetadataService metadata,
+        KafkaConfigCatalog catalog,
+        NodeConfig node,
+        GeneratedSettings own,
+        ComputedDefaults defaults,
+        Executor workers)
         implements ApiHandler {
     /// Bounds the memory of a response. It is enough for all configs of 5,000 topics.
     private static final int MAX_SETTINGS = 250_000;
@@ -44,7 +51,12 @@ record DescribeConfigsHandler(
         var image = metadata.image();
         var effective = new EffectiveConfig(catalog, image, node.nodeId(), ofNode(requested));
         var description = new ConfigDescription(
-                image, effective, node.nodeId(), requested.includeSynonyms(), requested.includeDocumentation());
+                image,
+                effective,
+                () -> computedDefaults(effective),
+                node.nodeId(),
+                requested.includeSynonyms(),
+                requested.includeDocumentation());
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         Set<ConfigResource> seen = new HashSet<>();
         long settings = 0;
@@ -59,6 +71,14 @@ record DescribeConfigsHandler(
                     .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
         }
         return new DescribeConfigsResponse(data);
+    }
+
+    private Map<String, String> computedDefaults(EffectiveConfig effective) {
+        Map<String, String> values = defaults.values();
+        new TopicDefaults(metadata.members(), node.controllerSettings(), effective)
+                .ofSettings()
+                .forEach((name, value) -> values.put(name, value.toString()));
+        return values;
     }
 
     /// The node's static settings, plus the generated ones.

@@ -2,6 +2,7 @@ package io.chronik.server.api.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.ComputedDefaults;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -447,8 +448,8 @@ class ConfigApisTest {
 
     private static AbstractResponse call(
             InMemoryMetadata metadata, NodeConfig node, ApiKeys api, int version, ApiMessage request) {
-        ApiHandler handler =
-                Objects.requireNonNull(new ConfigApis(metadata, node, GeneratedSettings.NONE, Runnable::run)
+        ApiHandler handler = Objects.requireNonNull(
+                new ConfigApis(metadata, node, GeneratedSettings.NONE, new ComputedDefaults(), Runnable::run)
                         .handlers()
                         .get(api));
         return RecordedRequest.ask(handler, api, (short) version, request);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs the copiers of all topics on one thread, and deletes the copies of topics that no longer want them. The thread
 /// exists only while there is such work. Thread-safe.
 final class NodeCopies implements AutoCloseable {
-    private static final String CACHE_BYTES = "chronik.sql.parquet.cache.bytes";
+    static final String CACHE_BYTES = "chronik.sql.parquet.cache.bytes";
     private static final int DEFAULT_CACHE_PERCENT = 10;
     private static final long MAX_FILE_BYTES = 128 << 20;
     /// In multiples of the settling time. The child outlasts the shortest interval between two small files.
@@ -234,7 +234,11 @@ final class NodeCopies implements AutoCloseable {
     private static long cacheBytes(NodeSettings settings, Path dataDirectory) {
         return settings.text(CACHE_BYTES).isPresent()
                 ? settings.longNumber(CACHE_BYTES)
-                : dataDirectory.toFile().getTotalSpace() / 100 * DEFAULT_CACHE_PERCENT;
+                : defaultCacheBytes(dataDirectory);
+    }
+
+    static long defaultCacheBytes(Path dataDirectory) {
+        return dataDirectory.toFile().getTotalSpace() / 100 * DEFAULT_CACHE_PERCENT;
     }
 
     private static SourceTopic source(TopicImage topic) {

@@ -30,6 +30,11 @@ public final class ParquetCopies {
     }
 
     public void configure(ServiceNode node) {
+        node.defaults()
+                .add(
+                        NodeCopies.CACHE_BYTES,
+                        () -> NodeCopies.defaultCacheBytes(
+                                node.config().storage().directory()));
         node.metrics().register(families -> CopyReports.collect(families, copies.ifBuilt()));
         node.health()
                 .add(() -> copies.ifBuilt().isEmpty() ? List.of() : copies.get().findings());
