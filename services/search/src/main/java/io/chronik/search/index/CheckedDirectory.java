@@ -12,24 +12,26 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.IndexWriter;
-import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.FilterDirectory;
 import org.apache.lucene.store.FilterIndexOutput;
 import org.apache.lucene.store.IOContext;
 import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
+import org.apache.lucene.store.MMapDirectory;
 
-/// Notices when a file of an open index changes or disappears. Lucene writes each file once, and searches
-/// read it without verifying its checksum. Thread-safe.
+/// Notices when a file of an open index changes, rots or disappears. Lucene writes each file once, and its searches
+/// would read it without verifying a checksum. Thread-safe.
 final class CheckedDirectory extends FilterDirectory {
     private final Path path;
     private final Map<String, Stamp> stamps = new ConcurrentHashMap<>();
     private final Set<String> searched = ConcurrentHashMap.newKeySet();
+    private final Map<String, BlockChecksums> checksums = new ConcurrentHashMap<>();
+    private final BlockChecksums.Round round = new BlockChecksums.Round();
 
     private record Stamp(long sizeBytes, FileTime modified) {}
 
     CheckedDirectory(Path path) throws IOException {
-        super(FSDirectory.open(path));
+        super(new MMapDirectory(path));
         this.path = path;
         for (String name : listAll()) {
             if (!name.equals(IndexWriter.WRITE_LOCK_NAME)) stamps.put(name, stamp(name));
@@ -43,11 +45,29 @@ final class CheckedDirectory extends FilterDirectory {
         return Collections.unmodifiableSet(searched);
     }
 
+    /// Whatever this thread reads from now on is verified again. Call it before each search.
+    void verifyAnew() {
+        round.begin();
+    }
+
+    /// Verifies the whole file, unless that has been done.
+    BlockChecksums verify(String name) throws IOException {
+        BlockChecksums known = checksums.get(name);
+        if (known != null) return known;
+        try (IndexInput file = in.openInput(name, IOContext.READONCE)) {
+            known = BlockChecksums.of(file, round);
+        }
+        checksums.put(name, known);
+        return known;
+    }
+
     void requireAllUnchanged() throws IOException {
+        verifyAnew();
         requireUnchanged(stamps.keySet());
     }
 
     void requireUnchanged(Set<String> names) throws IOException {
+        if (round.hasFoundDamage()) throw new CorruptIndexException("a block has a wrong checksum", path.toString());
         for (String name : names) {
             Stamp known = stamps.get(name);
             try {
@@ -89,13 +109,17 @@ final class CheckedDirectory extends FilterDirectory {
 
     @Override
     public IndexInput openInput(String name, IOContext context) throws IOException {
-        if (!context.equals(IOContext.READONCE) && stamps.containsKey(name)) searched.add(name);
-        return in.openInput(name, context);
+        if (context.equals(IOContext.READONCE) || !stamps.containsKey(name)) return in.openInput(name, context);
+        searched.add(name);
+        BlockChecksums blocks = verify(name);
+        return new VerifiedInput(in.openInput(name, context), blocks);
     }
 
     @Override
     public void rename(String source, String target) throws IOException {
         Stamp known = stamps.remove(source);
+        checksums.remove(source);
+        checksums.remove(target);
         in.rename(source, target);
         if (known != null) stamps.put(target, known);
     }
@@ -104,6 +128,7 @@ final class CheckedDirectory extends FilterDirectory {
     public void deleteFile(String name) throws IOException {
         stamps.remove(name);
         searched.remove(name);
+        checksums.remove(name);
         in.deleteFile(name);
     }
 

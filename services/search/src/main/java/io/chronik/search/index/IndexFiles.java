@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexFormatTooNewException;
@@ -19,8 +18,6 @@ import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.IOContext;
-import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +32,7 @@ final class IndexFiles {
     ///
     /// @param model empty if the topic has no embeddings, or the node has no endpoint; any model is kept then
     /// @param embeddings gets those of an index that is intact and cannot be continued
-    static Checkpoint recover(Directory directory, IndexSpec spec, String model, KnownEmbeddings embeddings)
+    static Checkpoint recover(CheckedDirectory directory, IndexSpec spec, String model, KnownEmbeddings embeddings)
             throws IOException {
         try (Lock _ = directory.obtainLock(IndexWriter.WRITE_LOCK_NAME)) {
             if (DirectoryReader.indexExists(directory)) {
@@ -48,7 +45,7 @@ final class IndexFiles {
     }
 
     private static Optional<Checkpoint> inspect(
-            Directory directory, IndexSpec spec, String model, KnownEmbeddings embeddings) throws IOException {
+            CheckedDirectory directory, IndexSpec spec, String model, KnownEmbeddings embeddings) throws IOException {
         String reason;
         try (DirectoryReader reader = openVerified(directory)) {
             Optional<Checkpoint> found = Checkpoint.of(reader.getIndexCommit().getUserData());
@@ -80,13 +77,9 @@ final class IndexFiles {
     }
 
     /// The checksums come first, because parsing a damaged file can fail in any way.
-    private static DirectoryReader openVerified(Directory directory) throws IOException {
+    private static DirectoryReader openVerified(CheckedDirectory directory) throws IOException {
         Collection<String> committed = SegmentInfos.readLatestCommit(directory).files(true);
-        for (String file : committed) {
-            try (IndexInput input = directory.openInput(file, IOContext.READONCE)) {
-                CodecUtil.checksumEntireFile(input);
-            }
-        }
+        for (String file : committed) directory.verify(file);
         // A writer would read older commits too, and fail if one is damaged or lacks a file.
         deleteExcept(directory, committed);
         return DirectoryReader.open(directory);

@@ -85,6 +85,8 @@ final class IndexStore implements Closeable {
         return new IndexWriterConfig(Analyzers.named(spec.analyzer()))
                 .setCodec(new IndexCodec())
                 .setMergeScheduler(merges)
+                // Opening a merged segment reads all of it, which the merge's thread should do instead of a refresh.
+                .setMergedSegmentWarmer(_ -> {})
                 .setCommitOnClose(false)
                 // A search would wait for these merges.
                 .setMaxFullFlushMergeWaitMillis(0);
@@ -199,6 +201,7 @@ final class IndexStore implements Closeable {
     /// Makes all changes visible to later readers.
     void refresh() throws IOException {
         hasHiddenDeletes = false;
+        directory.verifyAnew();
         readers.maybeRefreshBlocking();
     }
 

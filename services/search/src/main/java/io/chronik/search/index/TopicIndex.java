@@ -69,6 +69,7 @@ final class TopicIndex {
             if (freshness == Freshness.BEHIND && clock.getAsLong() - refreshedMs >= BEHIND_REFRESH_MS)
                 refresh(current.store());
             boolean wasReady = isReady;
+            current.store().directory().verifyAnew();
             // The reader comes first, so that the mapping has all of its fields.
             DirectoryReader reader = current.store().acquire();
             DocumentWriter documents = current.documents();

@@ -109,6 +109,29 @@ class DamagedIndexTest {
     }
 
     @Test
+    void aSearchFindsRotThatChangesNoAttributeAndTheIndexHeals() throws IOException {
+        // Given
+        IndexSpec spec = specs.getFirst();
+        assertThat(search(spec).status()).isEqualTo(200);
+
+        // When
+        Path file = file(spec);
+        FileTime written = Files.getLastModifiedTime(file);
+        FileHarm.FLIP_A_BIT.applyTo(file, new byte[0]);
+        Files.setLastModifiedTime(file, written);
+
+        // Then, repeatedly, because a check between those two steps has the index opened again, which finds it too
+        eventually(() -> {
+            search(spec);
+            try (var directory = FSDirectory.open(directory(spec));
+                    var reader = DirectoryReader.open(directory)) {
+                for (var leaf : reader.leaves()) leaf.reader().checkIntegrity();
+            }
+        });
+        assertHeals();
+    }
+
+    @Test
     void theDailyScrubFindsDamageThatChangesNoAttribute() throws IOException {
         indexes.close();
         IndexSpec spec = specs.getFirst();
