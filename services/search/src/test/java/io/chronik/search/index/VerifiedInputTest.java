@@ -45,12 +45,12 @@ class VerifiedInputTest {
                 directory.verifyAnew();
 
                 // Then
-                long at = rotten - SLICE_START;
-                assertThatThrownBy(() -> random.readLong(at - 7)).isInstanceOf(CorruptIndexException.class);
+                int at = rotten - SLICE_START;
+                assertThatThrownBy(() -> random.readLong(at - 7L)).isInstanceOf(CorruptIndexException.class);
                 slice.seek(at);
                 assertThatThrownBy(slice::readByte).isInstanceOf(CorruptIndexException.class);
                 slice.seek(0);
-                assertThatThrownBy(() -> slice.readBytes(new byte[(int) at + 1], 0, (int) at + 1))
+                assertThatThrownBy(() -> slice.readBytes(new byte[at + 1], 0, at + 1))
                         .isInstanceOf(CorruptIndexException.class);
                 assertThatThrownBy(() -> directory.requireUnchanged(Set.of())).hasMessageContaining("checksum");
             }
