@@ -2,12 +2,18 @@ package io.chronik.quorum.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.quorum.AppliedImage;
+import io.chronik.quorum.NodeIdentity;
+import io.chronik.quorum.ScriptedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +45,22 @@ class AwaitedVotersTest {
     void aLaterProcessAwaitsOnlyAVoterThatHasReplicas() {
         assertThat(awaited.among(VOTERS, withTopicOn(two, List.of(1, 2)))).isEmpty();
         assertThat(awaited.among(VOTERS, withTopicOn(two, List.of(1, 2, 3)))).containsOnly(3);
+    }
+
+    @Test
+    void theMembersOfANewClusterIncludeAllItsVoters() {
+        AppliedImage image = new AppliedImage(Runnable::run);
+        var controller = new ControllerService(
+                new VirtualTime().lane(),
+                new NodeIdentity("cluster", 1, new Uuid(7, 1)),
+                new ScriptedLog(),
+                image,
+                ControllerSettings.defaults(),
+                new KafkaConfigCatalog());
+
+        image.apply(0, List.of(new Command.AddNode(new NodeImage(1, 1, new Uuid(7, 1), List.of(), null, false))));
+
+        assertThat(controller.members().count()).isEqualTo(3);
     }
 
     private static ClusterImage registered(ClusterImage image, int id) {
