@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
@@ -34,7 +35,8 @@ public record ClusterImage(
         RecoveryImage recovery,
         TrashImage trash,
         TiersImage tiers,
-        PMap<Uuid, AwaitedGroups> awaitedGroups) {
+        PMap<Uuid, AwaitedGroups> awaitedGroups,
+        PMap<Uuid, FormerDirectory> formerDirectories) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -65,6 +67,7 @@ public record ClusterImage(
                 RecoveryImage.NONE,
                 TrashImage.EMPTY,
                 TiersImage.EMPTY,
+                HashTreePMap.empty(),
                 HashTreePMap.empty());
     }
 
@@ -189,6 +192,10 @@ public record ClusterImage(
 
     ClusterImage withAwaitedGroups(PMap<Uuid, AwaitedGroups> changed) {
         return edited(next -> next.awaitedGroups = changed);
+    }
+
+    ClusterImage withFormerDirectories(PMap<Uuid, FormerDirectory> changed) {
+        return edited(next -> next.formerDirectories = changed);
     }
 
     ClusterImage with(TrashImage changed) {

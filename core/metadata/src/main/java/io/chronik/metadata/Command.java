@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.share.AwaitedGroups;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// The simple name of each record is its name on disk (`CommandCodec`): renaming one is a change of format.
 public sealed interface Command
         permits BalancingCommand,
+                Command.AddFormerDirectory,
                 Command.AddNode,
                 Command.AddPartitions,
                 Command.AllocateProducerIds,
@@ -29,6 +31,7 @@ public sealed interface Command
                 Command.FenceNode,
                 Command.Noop,
                 Command.RecordNodeIndexes,
+                Command.RemoveFormerDirectory,
                 Command.RemoveNode,
                 Command.SetConfig,
                 Command.SetFeature,
@@ -83,6 +86,12 @@ public sealed interface Command
 
     /// Unregisters a node. `epoch` is that of the registration that ends.
     record RemoveNode(int nodeId, long epoch) implements Command {}
+
+    /// Records a directory that was replaced, or adds replicas to one that is recorded.
+    record AddFormerDirectory(FormerDirectory directory) implements Command {}
+
+    /// The directory has returned, or no partition waits for it any more.
+    record RemoveFormerDirectory(Uuid directoryId) implements Command {}
 
     /// Fences a node that is presumed dead, so that it may not lead.
     record FenceNode(int nodeId, long epoch) implements Command {}

@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.base.Invariant;
+import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.share.AwaitedGroups;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
@@ -30,6 +31,9 @@ final class CommandApplier {
             case Command.AddNode(NodeImage node) -> addNode(image, node);
             case Command.RemoveNode(int id, long epoch) ->
                 image.withNodes(image.nodes().minus(node(image, id, epoch).id()));
+            case Command.AddFormerDirectory(FormerDirectory part) -> addFormerDirectory(image, part);
+            case Command.RemoveFormerDirectory(Uuid id) ->
+                image.withFormerDirectories(image.formerDirectories().minus(id));
             case Command.FenceNode(int id, long epoch) ->
                 image.with(node(image, id, epoch).with(NodeImage.State.FENCED));
             case Command.UnfenceNode(int id, long epoch) ->
@@ -97,6 +101,12 @@ final class CommandApplier {
                         node.epoch(),
                         before.epoch()));
         return image.with(node);
+    }
+
+    private static ClusterImage addFormerDirectory(ClusterImage image, FormerDirectory part) {
+        FormerDirectory known = image.formerDirectories().get(part.id());
+        return image.withFormerDirectories(
+                image.formerDirectories().plus(part.id(), known == null ? part : known.plus(part)));
     }
 
     private static ClusterImage recordNodeIndexes(ClusterImage image, Command.RecordNodeIndexes indexes) {

@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
@@ -26,6 +27,7 @@ final class ImageDraft {
     TrashImage trash;
     TiersImage tiers;
     PMap<Uuid, AwaitedGroups> awaitedGroups;
+    PMap<Uuid, FormerDirectory> formerDirectories;
 
     ImageDraft(ClusterImage image) {
         appliedIndex = image.appliedIndex();
@@ -43,6 +45,7 @@ final class ImageDraft {
         trash = image.trash();
         tiers = image.tiers();
         awaitedGroups = image.awaitedGroups();
+        formerDirectories = image.formerDirectories();
     }
 
     ClusterImage build() {
@@ -61,6 +64,7 @@ final class ImageDraft {
                 recovery,
                 trash,
                 tiers,
-                awaitedGroups);
+                awaitedGroups,
+                formerDirectories);
     }
 }

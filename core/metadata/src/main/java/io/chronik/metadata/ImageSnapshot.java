@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.election.FormerDirectory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -36,6 +37,8 @@ public final class ImageSnapshot {
         if (image.nextProducerId() > 0) {
             out.accept(new Command.AllocateProducerIds(NO_NODE, NO_NODE, image.nextProducerId()));
         }
+        for (FormerDirectory directory : new TreeMap<>(image.formerDirectories()).values())
+            directory.parts().forEach(part -> out.accept(new Command.AddFormerDirectory(part)));
         image.balancing().snapshot(out);
         SecuritySnapshot.write(image.security(), out);
         LinkSnapshot.write(image.links(), out);

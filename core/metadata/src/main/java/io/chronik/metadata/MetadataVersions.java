@@ -55,6 +55,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         if (Command.hasElr(command)) return FAULT_TOLERANCE;
         return switch (command) {
             case BalancingCommand _ -> OPERATIONS;
+            case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _ -> LONG_ABSENCES;
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;

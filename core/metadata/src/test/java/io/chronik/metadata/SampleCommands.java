@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.share.AwaitedGroups;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,12 @@ final class SampleCommands {
                         SampleTiers.all(),
                         withEligibleReplicas(),
                         List.of(new Command.AwaitGroups(
-                                ORDERS, new AwaitedGroups(7, List.of("chronik.due", "send-at")))))
+                                ORDERS, new AwaitedGroups(7, List.of("chronik.due", "send-at")))),
+                        List.of(
+                                formerDirectory(1, 0),
+                                formerDirectory(1, 1),
+                                formerDirectory(2, 0),
+                                new Command.RemoveFormerDirectory(new Uuid(8, 2))))
                 .<Command>flatMap(List::stream)
                 .toList();
     }
@@ -116,5 +122,10 @@ final class SampleCommands {
 
     private static ConfigResource cluster() {
         return new ConfigResource(ConfigResource.Type.BROKER, "");
+    }
+
+    private static Command formerDirectory(int number, int partition) {
+        var replica = new FormerDirectory.Replica(ORDERS, partition, 3);
+        return new Command.AddFormerDirectory(new FormerDirectory(new Uuid(8, number), 1, 40, List.of(replica)));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /// The metadata log as the rest of the node sees it. Thread-safe.
@@ -53,4 +54,15 @@ public interface MetadataLog {
 
     /// The address of a voter's internal listener. Empty if the node is not a voter.
     Optional<HostPort> voterAddress(int nodeId);
+
+    /// Whether the node votes, and does so with this data directory.
+    default boolean isVoter(int nodeId, Uuid directoryId) {
+        return voterAddress(nodeId).isPresent();
+    }
+
+    /// For how long this node has been busy with one step of the log, as on a stalled disk. Meanwhile [#leader] and
+    /// [#position] may be outdated. Never blocks.
+    default long busyMs() {
+        return 0;
+    }
 }

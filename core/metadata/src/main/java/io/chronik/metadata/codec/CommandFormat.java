@@ -56,6 +56,8 @@ final class CommandFormat {
                 out.number("nextProducerId", ids.nextProducerId());
             }
             case Command.AddNode add -> NodeFormat.write(out, add.node());
+            case Command.AddFormerDirectory add -> NodeFormat.write(out, add.directory());
+            case Command.RemoveFormerDirectory remove -> out.uuid("directoryId", remove.directoryId());
             case Command.RemoveNode remove -> registration(out, remove.nodeId(), remove.epoch());
             case Command.FenceNode fence -> registration(out, fence.nodeId(), fence.epoch());
             case Command.UnfenceNode unfence -> registration(out, unfence.nodeId(), unfence.epoch());
@@ -122,6 +124,8 @@ final class CommandFormat {
                 new Command.AllocateProducerIds(
                         in.int32("nodeId"), in.number("nodeEpoch"), in.number("nextProducerId"));
             case "AddNode" -> new Command.AddNode(version == 1 ? NodeFormat.readV1(in) : NodeFormat.read(in));
+            case "AddFormerDirectory" -> new Command.AddFormerDirectory(NodeFormat.readFormerDirectory(in));
+            case "RemoveFormerDirectory" -> new Command.RemoveFormerDirectory(in.uuid("directoryId"));
             case "RemoveNode" -> new Command.RemoveNode(in.int32("nodeId"), in.number("nodeEpoch"));
             case "FenceNode" -> new Command.FenceNode(in.int32("nodeId"), in.number("nodeEpoch"));
             case "UnfenceNode" -> new Command.UnfenceNode(in.int32("nodeId"), in.number("nodeEpoch"));

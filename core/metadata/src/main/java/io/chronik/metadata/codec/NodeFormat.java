@@ -2,8 +2,9 @@ package io.chronik.metadata.codec;
 
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.election.FormerDirectory;
 
-/// The stored fields of a node's registration.
+/// The stored fields of a node's registration, and of its former directories.
 final class NodeFormat {
     private NodeFormat() {}
 
@@ -53,6 +54,28 @@ final class NodeFormat {
                 in.objects("endpoints", NodeFormat::readEndpoint),
                 in.stringOrNull("rack"),
                 in.flag("fenced"));
+    }
+
+    static void write(FieldWriter out, FormerDirectory directory) {
+        out.uuid("directoryId", directory.id());
+        out.number("nodeId", directory.nodeId());
+        out.number("reportedIndex", directory.reportedIndex());
+        out.objects("replicas", directory.replicas(), (fields, replica) -> {
+            fields.uuid("topicId", replica.topicId());
+            fields.number("partition", replica.partition());
+            fields.number("leaderEpoch", replica.leaderEpoch());
+        });
+    }
+
+    static FormerDirectory readFormerDirectory(FieldReader in) {
+        return new FormerDirectory(
+                in.uuid("directoryId"),
+                in.int32("nodeId"),
+                in.number("reportedIndex"),
+                in.objects(
+                        "replicas",
+                        fields -> new FormerDirectory.Replica(
+                                fields.uuid("topicId"), fields.int32("partition"), fields.int32("leaderEpoch"))));
     }
 
     private static NodeImage.State state(String name) {

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionRequestData.BrokerState;
@@ -50,6 +52,7 @@ public final class IsrProposals {
     private final Queue<Pending> queue = new ArrayDeque<>();
 
     private volatile IntPredicate handedOver = _ -> false;
+    private volatile ToIntFunction<TopicIdPartition> requiredInSync = _ -> 0;
     private boolean gathering;
     private boolean inFlight;
 
@@ -63,9 +66,11 @@ public final class IsrProposals {
         this.meter = meter;
     }
 
-    /// Never asks to add one of `nodes`, which go on fetching. The controller would reject the whole proposal,
-    /// and until then `acks=all` would wait for the very node that is too slow.
-    public IsrProposals excluding(IntPredicate nodes) {
+    /// Asks to add one of `nodes`, which go on fetching, only to an ISR that is otherwise smaller than `required`.
+    /// The controller would reject the whole proposal, and until then `acks=all` would wait for the very node that
+    /// is too slow.
+    public IsrProposals excluding(IntPredicate nodes, ToIntFunction<TopicIdPartition> required) {
+        requiredInSync = required;
         handedOver = nodes;
         return this;
     }
@@ -79,7 +84,8 @@ public final class IsrProposals {
             List<IsrProposal.Member> allowed = proposal.isr().stream()
                     .filter(member -> isr.contains(member.replica()) || !handedOver.test(member.replica()))
                     .toList();
-            if (allowed.size() == wanted.size()) queue.add(pending);
+            if (allowed.size() == wanted.size() || allowed.size() < requiredInSync.applyAsInt(partition.id()))
+                queue.add(pending);
             else if (allowed.size() == isr.size() && wanted.containsAll(isr))
                 deliver(pending, new IsrProposalResult.Rejected(Errors.INELIGIBLE_REPLICA));
             else

@@ -234,4 +234,25 @@ class IsrProposalsTest {
         // Then
         assertThat(partition.view().highWatermark()).isEqualTo(1);
     }
+
+    @Test
+    void aNodeThatHasHandedOverIsProposedOnlyForAnIsrThatNeedsIt() {
+        proposals.excluding(id -> id == OneNode.OTHER, id -> id.partition() == 1 ? 2 : 1);
+
+        expanding(1);
+        Partition sufficient = node.leader(0, 1);
+        OneNode.assign(sufficient, OneNode.SELF, 2, List.of(OneNode.SELF));
+        node.append(sufficient, "a");
+        node.syncer.runRound();
+        sufficient.lane().execute(() -> sufficient.onFollowerFetch(new FollowerPosition(OneNode.OTHER, 7, 2, 1, 2, 0)));
+        proposals.propose(sufficient, node.proposals.getLast());
+        node.time.advance(2);
+
+        assertThat(controller.requests.getFirst().topics().getFirst().partitions())
+                .singleElement()
+                .satisfies(asked -> {
+                    assertThat(asked.partitionIndex()).isEqualTo(1);
+                    assertThat(asked.newIsrWithEpochs()).hasSize(2);
+                });
+    }
 }

@@ -9,6 +9,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Members;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.nodes.Impairment;
+import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.response.ErrorResponses;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.errors.NotControllerException;
@@ -168,6 +170,15 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// The nodes that have handed over their partitions, if this node is the controller. Thread-safe.
     public Map<Integer, Impairment> handedOver() {
         return handedOver.get();
+    }
+
+    /// How many ISR members `acks=all` needs, as the controller counts them; 0 for an unknown partition. Thread-safe.
+    public int requiredInSync(TopicIdPartition id) {
+        ClusterImage current = image.current();
+        ElrPolicy policy = new ElrPolicy(current, settings.effective(catalog, current));
+        return current.partition(id)
+                .map(state -> policy.required(current.topic(id.topicId()).orElseThrow(), state))
+                .orElse(0);
     }
 
     @Override
@@ -308,8 +319,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         Term term = new Term(epoch);
         NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, timeouts);
         logEnds = nodes.logEnds();
-        ControllerTasks.Voters voters =
-                ControllerTasks.Voters.of(raft, identity.internalClusterId(), settings.brokerProperties());
+        VoterTask voters =
+                new VoterTask(lane, raft, term::committed, identity.internalClusterId(), settings.brokerProperties());
         BalancerTask balancer = new BalancerTask(lane, term::decideOffLane, this::diskReports, settings, catalog);
         PreferredLeaderTask leaders =
                 new PreferredLeaderTask(lane, term::decideOffLane, term::newest, timeouts.balanceMs());

@@ -56,12 +56,23 @@ final class HandOvers {
             resigned = true;
         } else if (cause != null && (unfences || node.mayLead())) {
             LOG.atWarn().addKeyValue("node", node.id()).log("node hands over its partitions: {}", cause.text());
-            var _ = decisions.decide(newest -> lifecycle.apply(newest).beginShutdown(node.id(), node.epoch()));
+            handOver(node);
+        } else if (cause != null
+                && !lifecycle
+                        .apply(image)
+                        .handOver(node.id(), node.epoch())
+                        .commands()
+                        .isEmpty()) {
+            handOver(node); // Other replicas have caught up.
         } else if (cause == null && node.state() == NodeImage.State.SHUTTING_DOWN) {
             LOG.atInfo()
                     .addKeyValue("node", node.id())
                     .log("node returns from its hand-over; it can lead partitions and rejoin ISRs");
             var _ = decisions.decide(newest -> lifecycle.apply(newest).endHandOver(node.id(), node.epoch()));
         }
+    }
+
+    private void handOver(NodeImage node) {
+        var _ = decisions.decide(newest -> lifecycle.apply(newest).handOver(node.id(), node.epoch()));
     }
 }

@@ -133,8 +133,8 @@ final class NodeSupervision {
                 .addKeyValue("epoch", done.epoch())
                 .log(
                         done.lostData()
-                                ? "node registered with an empty or stale data directory; its replicas leave the ISR and"
-                                        + " are rebuilt from their leaders"
+                                ? "node registered with another or a stale data directory; its replicas leave the ISR and"
+                                        + " are rebuilt from their leaders. Partitions without another replica may have lost records"
                                 : "node registered; it stays fenced until it has caught up with the metadata");
     }
 
@@ -185,7 +185,7 @@ final class NodeSupervision {
         logAbout(node.id())
                 .addKeyValue("node", node.id())
                 .log("node fenced: it asked to be, because its replicas are not open or its metadata is stale");
-        return Optional.of(fence(node));
+        return Optional.of(newest -> lifecycle(newest).withdraw(node.id(), node.epoch()));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenShuttingDown(

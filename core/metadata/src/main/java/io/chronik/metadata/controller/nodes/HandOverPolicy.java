@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// Decides which nodes hand over their partitions, and when they return (`docs/design/replication.md`). A
-/// node that has handed over is in the state `SHUTTING_DOWN`: it leads only what no other node can, and joins
-/// no ISR.
+/// node that has handed over is in the state `SHUTTING_DOWN`: it leads only what no other node can, and is
+/// only in the ISRs that would be smaller than `min.insync.replicas` without it.
 ///
 /// - A node hands over only while at least half of all nodes are clearly better, and are left to do the work.
 /// - Of nodes that cannot reach each other, the one with the most broken links hands over.

@@ -12,6 +12,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancingTriggers;
+import io.chronik.metadata.controller.partitions.DirectoryChange;
 import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PartitionElections;
@@ -114,8 +115,23 @@ public record NodeLifecycle(ClusterImage image, ControllerSettings settings, Con
         if (lostData) commands.addAll(TrashCommand.onDataLost(image, process.nodeId()));
         else if (!clean) commands.addAll(RestoredPartitions.onUncleanStart(image, process.nodeId()));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
+        if (lostData) commands.addAll(onLostData(process, heard, commands));
         commands.addAll(BalancingTriggers.onRegistration(image, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));
+    }
+
+    private List<Command> onLostData(NodeRegistration process, IntPredicate heard, List<Command> registration) {
+        ClusterImage after = image;
+        for (Command command : registration) after = after.apply(command);
+        DirectoryChange change = new DirectoryChange(process.nodeId(), image, after);
+        NodeImage before = image.node(process.nodeId()).orElseThrow();
+        if (!before.directoryId().equals(process.directoryId()))
+            return change.onOtherDirectory(process.previousIndex());
+        // Unless a node has been running since the directory was newer, the whole cluster may have been restored.
+        boolean hasWitness = image.nodes().values().stream()
+                .anyMatch(other ->
+                        other.id() != before.id() && other.epoch() <= before.reportedIndex() && heard.test(other.id()));
+        return hasWitness ? List.of() : change.onRestoredDirectory();
     }
 
     /// A new cluster starts at the newest metadata version that its first node supports, since there is no older
@@ -176,6 +192,22 @@ public record NodeLifecycle(ClusterImage image, ControllerSettings settings, Con
                 .orElse(Decision.none(false));
     }
 
+    /// Has a node hand over its partitions. If it has done so already, it leaves the ISRs that no longer need it.
+    public Decision<Boolean> handOver(int nodeId, long epoch) {
+        NodeImage node = present(nodeId, epoch).filter(one -> !one.fenced()).orElse(null);
+        if (node == null) return Decision.none(false);
+        if (!node.mayLead()) return new Decision<>(elections(image).onHandOver(nodeId), false);
+        return changed(new Command.BeginShutdown(nodeId, epoch), PartitionElections::onHandOver, nodeId);
+    }
+
+    /// Fences a node that cannot serve clients. It still replicates, so it stays in the ISRs that need it.
+    public Decision<Boolean> withdraw(int nodeId, long epoch) {
+        return present(nodeId, epoch)
+                .filter(node -> !node.fenced())
+                .map(_ -> changed(new Command.FenceNode(nodeId, epoch), PartitionElections::onHandOver, nodeId))
+                .orElse(Decision.none(false));
+    }
+
     /// Lets a node that has handed over its partitions lead and join ISRs again.
     public Decision<Boolean> endHandOver(int nodeId, long epoch) {
         return present(nodeId, epoch)
@@ -190,7 +222,9 @@ public record NodeLifecycle(ClusterImage image, ControllerSettings settings, Con
         ClusterImage newest = image;
         for (NodeImage node : sorted(image.nodes().values())) {
             if (node.state() == NodeImage.State.ACTIVE) continue;
-            List<Command> due = elections(newest).onFenced(node.id());
+            List<Command> due = node.fenced()
+                    ? elections(newest).onFenced(node.id())
+                    : elections(newest).onHandOver(node.id());
             for (Command command : due) newest = newest.apply(command);
             commands.addAll(due);
         }

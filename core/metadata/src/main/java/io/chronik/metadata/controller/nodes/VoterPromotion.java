@@ -10,10 +10,11 @@ import java.util.Set;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 
 /// Decides when to promote an observer to a voter of the metadata quorum. The number of voters grows to the
-/// configured target, but stays odd, because an even number tolerates no more failures than one voter fewer. Voters
-/// are never removed here.
+/// configured target, but stays odd, because an even number tolerates no more failures than one voter fewer. A voter
+/// is removed only to give its vote to the directory that its node now has.
 public final class VoterPromotion {
     /// How far behind an observer may be when it becomes a voter.
     private static final long MAX_LAG_ENTRIES = 1_000;
@@ -41,6 +42,30 @@ public final class VoterPromotion {
                 .filter(node -> follows(node, present))
                 .min(Comparator.comparingInt(NodeImage::id))
                 .map(node -> request(node, endpoint(node, listener).orElseThrow(), clusterId, timeoutMs));
+    }
+
+    /// Two changes that move a vote from one directory of a node to another.
+    public record Move(RemoveRaftVoterRequestData remove, AddRaftVoterRequestData add) {}
+
+    /// The next vote to move: that of a node which runs with another directory, and has caught up with it.
+    public static Optional<Move> nextMove(
+            DescribeQuorumResponseData.PartitionData present,
+            ClusterImage image,
+            String listener,
+            String clusterId,
+            int timeoutMs) {
+        for (ReplicaState voter : present.currentVoters()) {
+            NodeImage node = image.node(voter.replicaId()).orElse(null);
+            if (node == null || node.fenced() || node.directoryId().equals(voter.replicaDirectoryId())) continue;
+            Optional<NodeImage.Endpoint> endpoint = endpoint(node, listener);
+            if (endpoint.isEmpty() || !follows(node, present)) continue;
+            var remove = new RemoveRaftVoterRequestData()
+                    .setClusterId(clusterId)
+                    .setVoterId(node.id())
+                    .setVoterDirectoryId(voter.replicaDirectoryId());
+            return Optional.of(new Move(remove, request(node, endpoint.get(), clusterId, timeoutMs)));
+        }
+        return Optional.empty();
     }
 
     private static int odd(int count) {

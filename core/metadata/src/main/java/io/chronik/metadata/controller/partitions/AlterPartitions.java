@@ -74,7 +74,7 @@ public final class AlterPartitions {
         }
         PartitionImage before = topic.get().partitions().get(index);
         Map<Integer, Long> members = members(requested);
-        Errors problem = problem(requested, before, members);
+        Errors problem = problem(requested, topic.get(), before, members);
         if (problem != Errors.NONE) return rejected(problem);
         // In the order of the replicas, so that equal sets are equal lists.
         List<Integer> isr =
@@ -104,7 +104,10 @@ public final class AlterPartitions {
     }
 
     private Errors problem(
-            AlterPartitionRequestData.PartitionData requested, PartitionImage before, Map<Integer, Long> members) {
+            AlterPartitionRequestData.PartitionData requested,
+            TopicImage topic,
+            PartitionImage before,
+            Map<Integer, Long> members) {
         if (requested.leaderEpoch() < before.leaderEpoch()) return Errors.FENCED_LEADER_EPOCH;
         if (requested.leaderEpoch() > before.leaderEpoch()) return Errors.NOT_CONTROLLER;
         if (before.leader() != sender) return Errors.INVALID_REQUEST;
@@ -114,9 +117,25 @@ public final class AlterPartitions {
             return Errors.INVALID_REQUEST;
         }
         for (Map.Entry<Integer, Long> member : members.entrySet()) {
-            if (!eligible(member.getKey(), member.getValue(), before)) return Errors.INELIGIBLE_REPLICA;
+            if (eligible(member.getKey(), member.getValue(), before)) continue;
+            if (!hasHandedOver(member.getKey(), member.getValue()) || suffice(members, topic, before))
+                return Errors.INELIGIBLE_REPLICA;
         }
         return Errors.NONE;
+    }
+
+    private boolean hasHandedOver(int replica, long epoch) {
+        return image.node(replica)
+                .filter(node -> node.epoch() == epoch && node.state() == NodeImage.State.SHUTTING_DOWN)
+                .isPresent();
+    }
+
+    /// Whether `acks=all` works without adding a node that has handed over.
+    private boolean suffice(Map<Integer, Long> members, TopicImage topic, PartitionImage before) {
+        return members.entrySet().stream()
+                        .filter(member -> eligible(member.getKey(), member.getValue(), before))
+                        .count()
+                >= policy.required(topic, before);
     }
 
     /// A current ISR member is eligible without an epoch, because a new registration would have removed it from the

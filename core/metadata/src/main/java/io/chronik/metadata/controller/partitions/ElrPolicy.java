@@ -28,13 +28,16 @@ public final class ElrPolicy {
     }
 
     Elr after(TopicImage topic, PartitionImage before, List<Integer> isr) {
-        if (!enabled) return Elr.NONE;
+        return !enabled || isr.size() >= required(topic, before) ? Elr.NONE : before.outside(isr);
+    }
+
+    /// How many ISR members `acks=all` needs.
+    public int required(TopicImage topic, PartitionImage state) {
         int configured = minInSync.computeIfAbsent(
                 topic.name(),
                 name -> Integer.parseInt(configs.topicValue(name, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
                         .orElse("1")
                         .strip()));
-        int required = Math.min(configured, Reassignments.original(before).size());
-        return isr.size() >= required ? Elr.NONE : before.outside(isr);
+        return Math.min(configured, Reassignments.original(state).size());
     }
 }

@@ -30,6 +30,8 @@ public final class PartitionElections {
             /// Removes the node if another ISR member can lead. Otherwise all members stay: nothing is
             /// acknowledged until one of them returns, so whichever returns first has all the data.
             LEAVE_IF_OTHER_LEADS,
+            /// The same, but only where the other members are enough for `acks=all`.
+            LEAVE_IF_OTHERS_SUFFICE,
             /// Removes the node, which may have lost records without noticing. It stays a candidate unless
             /// another member is known to carry on.
             DOUBT,
@@ -73,6 +75,12 @@ public final class PartitionElections {
     /// The node gives up the leaderships that others can take, and keeps the rest until it stops.
     public List<Command> onShuttingDown(int node) {
         return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, false));
+    }
+
+    /// The node works badly, and gives up the leaderships that others can take. It stays in the ISRs that need it,
+    /// because slow writes are better than none.
+    public List<Command> onHandOver(int node) {
+        return after(new Event(node, Event.Isr.LEAVE_IF_OTHERS_SUFFICE, false));
     }
 
     /// The node is alive and eligible to lead again.
@@ -168,7 +176,7 @@ public final class PartitionElections {
                 int index = partition++;
                 if (!before.replicas().contains(event.node())) continue;
                 boolean newTerm = event.newProcess() && before.leader() == event.node();
-                List<Integer> isr = isr(event, before, heard);
+                List<Integer> isr = isr(event, topic, before, heard);
                 change(topic, index, before, isr, elr(event, topic, before, isr, heard), newTerm)
                         .map(election -> event.isr() == Event.Isr.WITHOUT_FENCED
                                 ? withoutFenced(election, event, topic, before)
@@ -179,14 +187,20 @@ public final class PartitionElections {
         return batches.commands();
     }
 
-    private List<Integer> isr(Event event, PartitionImage before, IntPredicate heard) {
+    private List<Integer> isr(Event event, TopicImage topic, PartitionImage before, IntPredicate heard) {
         List<Integer> others = without(event.node(), before.isr());
         return switch (event.isr()) {
             case WITHOUT_FENCED -> before.isr();
             case LEAVE -> others;
             case DOUBT -> before.replicas().size() == 1 ? before.isr() : others;
             case LEAVE_IF_OTHER_LEADS -> carriesOn(others, before, heard) ? others : before.isr();
+            case LEAVE_IF_OTHERS_SUFFICE ->
+                carriesOn(others, before, heard) && suffice(others, topic, before) ? others : before.isr();
         };
+    }
+
+    private boolean suffice(List<Integer> isr, TopicImage topic, PartitionImage before) {
+        return policy == null || isr.stream().filter(this::isUnfenced).count() >= policy.required(topic, before);
     }
 
     private boolean carriesOn(List<Integer> isr, PartitionImage before, IntPredicate heard) {
@@ -195,7 +209,7 @@ public final class PartitionElections {
 
     private Elr elr(Event event, TopicImage topic, PartitionImage before, List<Integer> isr, IntPredicate heard) {
         return switch (event.isr()) {
-            case WITHOUT_FENCED, LEAVE_IF_OTHER_LEADS -> elr(topic, before, isr);
+            case WITHOUT_FENCED, LEAVE_IF_OTHER_LEADS, LEAVE_IF_OTHERS_SUFFICE -> elr(topic, before, isr);
             case LEAVE -> before.elr().without(event.node());
             case DOUBT ->
                 (carriesOn(isr, before, heard) ? elr(topic, before, isr) : before.outside(isr)).doubting(event.node());
