@@ -113,7 +113,7 @@ public final class FileDisk implements Disk {
     /// offer nothing stronger.
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        try (FileChannel channel = DescriptorWait.around(() -> FileChannel.open(directory, StandardOpenOption.READ))) {
             channel.force(true);
         } catch (IOException e) {
             if (!SystemError.INVALID_ARGUMENT.isCauseOf(e)) throw e;

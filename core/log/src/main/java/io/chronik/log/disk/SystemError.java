@@ -10,6 +10,8 @@ public enum SystemError {
     IO_ERROR(5, "Input/output error"),
     PERMISSION_DENIED(13, "Permission denied"),
     INVALID_ARGUMENT(22, "Invalid argument"),
+    FILE_TABLE_FULL(23, "Too many open files in system"),
+    NO_DESCRIPTORS(24, "Too many open files"),
     NO_SPACE(28, "No space left on device"),
     READ_ONLY(30, "Read-only file system"),
     ADDRESS_IN_USE(98, "Address already in use"),
@@ -41,6 +43,11 @@ public enum SystemError {
     /// Whether the disk or the user's quota is full.
     public static boolean isDiskFull(Throwable thrown) {
         return NO_SPACE.isCauseOf(thrown) || QUOTA_EXCEEDED.isCauseOf(thrown);
+    }
+
+    /// Whether the process or the system has no file descriptor left.
+    public static boolean isOutOfDescriptors(Throwable thrown) {
+        return NO_DESCRIPTORS.isCauseOf(thrown) || FILE_TABLE_FULL.isCauseOf(thrown);
     }
 
     /// `texts` returns libc's message for an errno, or an empty string if it is unknown.

@@ -5,6 +5,7 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FsyncFailure;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.SystemError;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -166,7 +167,7 @@ public final class PartitionDirectory {
             if (!durable && !disk.exists(file(METADATA))) writeMetadata();
         } catch (IOException e) {
             // A log opens without the file, so it can wait for a scrub, and must not fail the fsync.
-            if (!LogFailure.of(METADATA, e).diskFull()) throwUnlessReleased(e);
+            if (!LogFailure.of(METADATA, e).diskFull() && !SystemError.isOutOfDescriptors(e)) throwUnlessReleased(e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.log.file;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.disk.DescriptorWait;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.disk.FsyncFailure;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class SegmentFile {
     /// Fsyncs the file. Calls are serialized, because the kernel reports a failed write-back only once: the thread
     /// that sees the error must set `failure` before another thread trusts its own successful fsync.
     public void sync(AtomicReference<Throwable> failure) throws IOException {
-        DiskFile open = acquire();
+        DiskFile open = DescriptorWait.around(this::acquire);
         try {
             synchronized (syncing) {
                 Throwable earlier = failure.get();

@@ -2,6 +2,7 @@ package io.chronik.log.sync;
 
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.DescriptorWait;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.TailWriter;
@@ -278,7 +279,7 @@ public final class CommitJournal implements AutoCloseable {
         JournalHalf half = halves[active];
         if (half.covers(part)) return true;
         try {
-            var _ = part.segment().file().acquire();
+            var _ = DescriptorWait.around(part.segment().file()::acquire);
         } catch (NoSuchFileException e) {
             if (!part.segment().isDeleted()) throw e;
             return false;

@@ -30,4 +30,13 @@ class OpenFilesLimitTest {
     void whatIsNotToldIsTheUsual() {
         assertThat(OpenFilesLimit.of(List.of())).isEqualTo(OpenFilesLimit.USUAL);
     }
+
+    @Test
+    void connectionsLeaveAQuarterOfTheDescriptors() {
+        assertThat(OpenFilesLimit.connections(List.of("Max open files 1024 1024 files")))
+                .isEqualTo(618);
+        assertThat(OpenFilesLimit.connections(List.of("Max open files 64 64 files")))
+                .isPositive();
+        assertThat(OpenFilesLimit.connections(List.of())).isEqualTo(Integer.MAX_VALUE);
+    }
 }

@@ -60,6 +60,5 @@ public final class DataDisk implements WatchedDisk, AutoCloseable {
     @Override
     public void close() {
         thread.close();
-        file.delete();
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.partitions.handover;
 
+import io.chronik.log.disk.Ballast;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.SystemError;
@@ -10,54 +11,39 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The file `disk-probe`, whose content is never read. It is also ballast: when another program has filled the
-/// disk, it is deleted, so that the node can still store metadata and keep its lease. Blocks on the disk.
+/// Times the disk by writing and syncing the first page of the [Ballast]. Blocks on the disk.
 public final class ProbeFile {
     private static final Logger LOG = LoggerFactory.getLogger(ProbeFile.class);
-    private static final int BALLAST_BYTES = 1 << 20;
 
     private final Disk disk;
     private final Path directory;
-    private final Path path;
+    private final Ballast ballast;
 
     public ProbeFile(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
-        this.path = directory.resolve("disk-probe");
+        this.ballast = new Ballast(disk, directory);
     }
 
     public State probe() {
         try {
+            ballast.adjust();
             long reserveBytes = DiskSpace.reserveBytes(disk, directory);
             long usableBytes = disk.usableBytes(directory);
-            if (usableBytes < reserveBytes) {
-                if (usableBytes < reserveBytes / 2) delete();
-                return State.FULL;
-            }
-            boolean low = usableBytes < 2 * reserveBytes;
-            write(low ? 0 : Math.min(BALLAST_BYTES, reserveBytes / 4));
-            return low ? State.LOW_ON_SPACE : State.WRITABLE;
+            if (usableBytes < reserveBytes) return State.FULL;
+            write();
+            return usableBytes < 2 * reserveBytes ? State.LOW_ON_SPACE : State.WRITABLE;
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("the disk probe failed");
-            delete();
+            ballast.release();
             return SystemError.isDiskFull(failure) ? State.FULL : State.UNWRITABLE;
         }
     }
 
-    private void write(long ballastBytes) throws IOException {
-        try (Disk.DiskFile file = disk.open(path, true)) {
-            ByteBuffer block = ByteBuffer.allocate(Disk.PAGE_BYTES);
-            for (long at = file.size(); at < ballastBytes; at += Disk.PAGE_BYTES) file.write(block.clear(), at);
-            file.write(block.clear(), 0);
+    private void write() throws IOException {
+        try (Disk.DiskFile file = disk.open(ballast.path(), true)) {
+            file.write(ByteBuffer.allocate(Disk.PAGE_BYTES), 0);
             file.sync();
-        }
-    }
-
-    void delete() {
-        try {
-            disk.delete(path);
-        } catch (IOException failure) {
-            LOG.atDebug().setCause(failure).log("could not delete the disk probe");
         }
     }
 }

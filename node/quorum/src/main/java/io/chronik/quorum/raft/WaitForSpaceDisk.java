@@ -12,17 +12,25 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A disk whose writes wait while it is full or read-only, instead of failing. The Raft library would stop the node on
-/// any exception. This way a stalled leader is replaced by a voter that has space, and a single node continues once
+/// A disk whose writes wait while it is full or read-only, or no descriptor is left, instead of failing.
+/// The Raft library would stop the node on any exception.
+/// This way a stalled leader is replaced by a voter that has space, and a single node continues once
 /// space is freed. After [#close()], a full disk fails as usual.
 public final class WaitForSpaceDisk implements Disk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WaitForSpaceDisk.class);
     private static final long PAUSE_MS = 200;
 
     private final Disk disk;
+    private final Runnable freeSpace;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     public WaitForSpaceDisk(Disk disk) {
+        this(disk, () -> {});
+    }
+
+    /// `freeSpace` runs when a write finds the disk full.
+    public WaitForSpaceDisk(Disk disk, Runnable freeSpace) {
+        this.freeSpace = freeSpace;
         this.disk = disk;
     }
 
@@ -38,18 +46,25 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
                     LOG.atInfo().addKeyValue("file", path).log("disk space is available again; metadata writes resume");
                 return result;
             } catch (IOException e) {
-                if (!(SystemError.isDiskFull(e) || isReadOnly(e)) || isClosedAfterPause()) throw e;
+                if (SystemError.isDiskFull(e)) freeSpace.run();
+                if (!(SystemError.isDiskFull(e) || isReadOnly(e) || SystemError.isOutOfDescriptors(e))
+                        || isClosedAfterPause()) throw e;
                 if (failures == 0) {
                     LOG.atError()
                             .addKeyValue("file", path)
                             .addKeyValue("cause", e.getMessage())
-                            .log(
-                                    isReadOnly(e)
-                                            ? "the disk is read-only; metadata writes wait until it is writable"
-                                            : "the disk is full; metadata writes wait until space is freed");
+                            .log(waitingFor(e));
                 }
             }
         }
+    }
+
+    private static String waitingFor(IOException failure) {
+        if (SystemError.isOutOfDescriptors(failure))
+            return "no file descriptor is left; metadata writes wait for one. Raise the limit of open files";
+        return isReadOnly(failure)
+                ? "the disk is read-only; metadata writes wait until it is writable"
+                : "the disk is full; metadata writes wait until space is freed";
     }
 
     private static boolean isReadOnly(IOException failure) {
@@ -78,7 +93,7 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
 
     @Override
     public DiskFile openToRead(Path path) throws IOException {
-        return disk.openToRead(path);
+        return patiently(path, () -> disk.openToRead(path));
     }
 
     @Override
@@ -88,7 +103,7 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
 
     @Override
     public List<String> list(Path directory) throws IOException {
-        return disk.list(directory);
+        return patiently(directory, () -> disk.list(directory));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.chronik.server.wiring;
 
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.log.config.OpenFilesLimit;
 import io.chronik.net.MaxConnectionsPerIp;
 import io.chronik.net.NetworkSettings;
 import io.chronik.net.RequestHandler;
@@ -14,10 +15,14 @@ import io.chronik.quorum.quota.ConnectionOverrides;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.tls.NodeTls;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Opens the listeners for Kafka clients, with TLS, authentication, quotas and authorization in front of every
 /// request.
 record ClientListeners(InstalledNode installed) {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientListeners.class);
+
     /// How long a stop waits for responses that are in progress.
     private static final long DRAIN_MS = 500;
 
@@ -51,13 +56,24 @@ record ClientListeners(InstalledNode installed) {
         return server;
     }
 
+    private static int maxConnections(int configured) {
+        int possible = OpenFilesLimit.connectionsOfThisProcess();
+        if (possible < configured)
+            LOG.atWarn()
+                    .log(
+                            "the limit of open files allows only {} connections, not max.connections={}; raise it",
+                            possible,
+                            configured);
+        return Math.min(configured, possible);
+    }
+
     private static NetworkSettings settings(NodeConfig config) {
         NodeConfig.Network network = config.network();
         NetworkSettings defaults = NetworkSettings.defaults();
         long idleMs = network.idleMs() < 0 ? Long.MAX_VALUE : network.idleMs();
         NetworkSettings settings = defaults.withMaxRequestBytes(network.maxRequestBytes())
                 .withConnections(
-                        network.maxConnections(),
+                        maxConnections(network.maxConnections()),
                         new MaxConnectionsPerIp(
                                 network.maxConnectionsPerIp(), ConnectionOverrides.of(config.settings())))
                 .withTimes(idleMs, defaults.frameMs());
