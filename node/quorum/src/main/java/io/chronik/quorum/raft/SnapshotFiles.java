@@ -77,7 +77,7 @@ final class SnapshotFiles implements AutoCloseable {
         return RaftFileScan.of(disk, directory);
     }
 
-    /// Reads the whole snapshot, through the file from which it is served.
+    /// Whether no damage is known. The first call reads the whole snapshot, through the file from which it is served.
     synchronized boolean isIntact(OffsetAndEpoch id) {
         try {
             return !(read(id).orElse(null) instanceof DiskSnapshotReader reader) || reader.isWhole();
