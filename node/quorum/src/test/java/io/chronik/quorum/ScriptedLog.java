@@ -19,9 +19,19 @@ public final class ScriptedLog implements MetadataLog {
     private final List<Waiting> waiting = new ArrayList<>();
     private Leader leader = new Leader(Leader.NONE, 0);
     private long applied = -1;
+    private long busyMs;
 
     public void lead(int nodeId) {
         leader = new Leader(nodeId, leader.epoch() + 1);
+    }
+
+    public void stallFor(long ms) {
+        busyMs = ms;
+    }
+
+    @Override
+    public long busyMs() {
+        return busyMs;
     }
 
     public void applyUpTo(long index) {

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /// its pings make the others do the same, so that the controller can compare them.
 ///
 /// A node that was replaced, and cannot apply the metadata that says so, *withdraws*: it closes its client
-/// connections, whose requests would otherwise wait for a leader that commits nothing.
+/// connections, whose requests would otherwise wait for a leader that commits nothing. So does one whose metadata log
+/// has stalled, and that cannot ask the voters: as the controller, it would go on answering its own heartbeats.
 public final class SelfCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
     private static final int TICKS_PER_SESSION = 4;
@@ -110,6 +111,7 @@ public final class SelfCheck {
         image.nodes().keySet().forEach(this::watchReplication);
         boolean alerts = disk.observe(clock.factor())
                 || used
+                || lease.logBusyMs() >= tickMs()
                 || links.isInDoubt()
                 || lease.lag() != Lease.Lag.NONE
                 || session.handedOver().isPresent();
@@ -152,9 +154,13 @@ public final class SelfCheck {
         Impairment ofDisk = disk.impairment();
         boolean misleads = (ofDisk != Impairment.NONE || stuckMs >= sessionMs / 2)
                 && image.node(self).filter(NodeImage::mayLead).isPresent();
-        boolean withdraws = stuckMs > 0 && (withdrawn || (lag == Lease.Lag.REPLACED && (stale || misleads)));
+        boolean isBlind = lease.isCutOff() && lease.logBusyMs() >= clock.factor() * sessionMs;
+        boolean withdraws =
+                isBlind || (stuckMs > 0 && (withdrawn || (lag == Lease.Lag.REPLACED && (stale || misleads))));
         if (withdraws && !withdrawn)
-            LOG.atWarn().log("this node was replaced and cannot apply the metadata; closing client connections");
+            LOG.atWarn()
+                    .log(
+                            "this node was replaced or is cut off, and cannot apply the metadata; closing client connections");
         Impairment impairment = ofDisk == Impairment.NONE && stale ? Impairment.METADATA_STALE : ofDisk;
         // A delay this short decides no comparison.
         int delayMs = disk.delayMs() < sessionMs / 16 ? 0 : Math.clamp(disk.delayMs(), 0, Integer.MAX_VALUE);

@@ -77,6 +77,7 @@ public final class Lease {
     private volatile long confirmedMs = NEVER;
     private volatile long usedMs = NEVER;
     private volatile Lag lag = Lag.NONE;
+    private volatile boolean cutOff;
 
     /// `lane` must show real time. `clock` only decides when a request stops waiting.
     public Lease(
@@ -140,6 +141,16 @@ public final class Lease {
         return lag;
     }
 
+    /// Whether the last requests to half of the voters or more have failed.
+    public boolean isCutOff() {
+        return cutOff;
+    }
+
+    /// See [MetadataLog#busyMs].
+    public long logBusyMs() {
+        return log.busyMs();
+    }
+
     /// [#image()] has changed.
     public void onApplied() {
         lane.execute(() -> {
@@ -168,6 +179,7 @@ public final class Lease {
         Demand confirmed = ofMajority();
         confirmedMs = Math.max(confirmedMs, confirmed.atMs);
         lag = currentLag();
+        cutOff = 2 * voters.values().stream().filter(voter -> voter.failed).count() >= voters.size();
         release(confirmed);
     }
 

@@ -282,6 +282,60 @@ class AimedMutantsTest {
                         "highWatermarkStandsStillWhileOthersAreEligible"));
     }
 
+    static List<Arguments> membership() {
+        String handOver = "metadata.controller.nodes.HandOverIsrTest";
+        String directory = "metadata.controller.nodes.ReturningDirectoryTest";
+        return List.of(
+                aimed(
+                        mutant(
+                                "a hand-over shrinks any ISR",
+                                "PartitionElections",
+                                "suffice(others, topic, before)",
+                                "true"),
+                        handOver,
+                        "aNodeStaysInAnIsrThatNeedsItUntilAnotherReplicaHasCaughtUp"),
+                aimed(
+                        mutant(
+                                "a node that has handed over joins no ISR",
+                                "AlterPartitions",
+                                "suffice(members, topic, before)",
+                                "true"),
+                        handOver,
+                        "aNodeRejoinsOnlyAnIsrThatHasBecomeTooSmall"),
+                aimed(
+                        mutant(
+                                "a node that has handed over joins any ISR",
+                                "AlterPartitions",
+                                "suffice(members, topic, before)",
+                                "false"),
+                        handOver,
+                        "aNodeRejoinsOnlyAnIsrThatHasBecomeTooSmall"),
+                aimed(
+                        mutant(
+                                "a directory outlives a leader",
+                                "DirectoryChange",
+                                "state.leaderEpoch() == replica.leaderEpoch()",
+                                "!state.hasLeader()"),
+                        directory,
+                        "aDirectoryThatHasMissedALeaderDoesNotLead"),
+                aimed(
+                        mutant(
+                                "a copy stands for its directory",
+                                "DirectoryChange",
+                                "previousIndex < former.reportedIndex()",
+                                "false"),
+                        directory,
+                        "anOlderCopyOfTheDirectoryIsNotTakenForIt"),
+                aimed(
+                        mutant(
+                                "an idle controller never asks whether it was replaced",
+                                "SelfCheck",
+                                "lease.logBusyMs() >= tickMs()",
+                                "false"),
+                        "partitions.lease.StalledControllerTest",
+                        "anIdleControllerWithAStalledLogFindsOutThatItWasReplaced"));
+    }
+
     static List<Arguments> metadata() {
         return List.of(
                 aimed(
@@ -352,7 +406,7 @@ class AimedMutantsTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"repairs", "logStarts", "elections", "metadata", "overlappedCommits", "tornWrites"})
+    @MethodSource({"repairs", "logStarts", "elections", "membership", "metadata", "overlappedCommits", "tornWrites"})
     void isFoundByItsTest(Mutant mutant, String testClass, String method, @TempDir Path directory)
             throws ReflectiveOperationException {
         assertThat(MutantCode.of(mutant).fails(testClass, method, directory)).isTrue();
