@@ -54,7 +54,8 @@ final class ClusterStatus extends ClientCommand {
                         node.port(),
                         node.rack(),
                         node.isFenced() ? "fenced" : "active",
-                        quorum.map(q -> q.roleOf(node.id())).orElse("-"),
+                        quorum.map(q -> node.isFenced() ? q.roleOf(node.id()) : q.roleOfActive(node.id()))
+                                .orElse("-"),
                         controller != null && controller == node.id()))
                 .toList();
         PartitionHealth partitions = PartitionHealth.of(admin);
@@ -92,7 +93,7 @@ final class ClusterStatus extends ClientCommand {
         out.println("QUORUM  leader " + (quorum.leader() < 0 ? "none" : quorum.leader()) + ", epoch " + quorum.epoch()
                 + ", committed to " + quorum.highWatermark());
         Table table = new Table("ID", "ROLE", "LOG-END", "LAG", "DIRECTORY");
-        quorum.voters().forEach(voter -> row(table, quorum.roleOf(voter.id()), voter));
+        quorum.voters().forEach(voter -> row(table, voter.id() == quorum.leader() ? "leader" : "voter", voter));
         quorum.observers().forEach(observer -> row(table, "observer", observer));
         table.print(out);
     }

@@ -2,6 +2,7 @@ package io.chronik.cli.cluster;
 
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
+import io.chronik.admin.cluster.MembershipHealth;
 import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.ReplicationOffer;
@@ -42,6 +43,7 @@ public final class HealthCommand extends ClientCommand {
         ClusterNodes members = ClusterNodes.of(admin);
         PartitionHealth partitions = PartitionHealth.of(admin);
         List<String> notes = new ArrayList<>();
+        notes.addAll(MembershipHealth.notes(admin, members));
         UpgradeProgress.of(admin, members).unfinished().ifPresent(notes::add);
         ReplicationOffer.of(members, partitions, connection.clientProperties())
                 .note()

@@ -4,6 +4,7 @@ import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,8 +68,10 @@ final class Voters {
     private static Optional<Uuid> directory(List<ReplicaState> replicas, int node) {
         return replicas.stream()
                 .filter(replica -> replica.replicaId() == node)
-                .map(ReplicaState::replicaDirectoryId)
-                .findFirst();
+                // The leader also lists the node's earlier directories for a while.
+                .max(Comparator.comparingLong(
+                        replica -> replica.lastFetchTimestamp().orElse(-1)))
+                .map(ReplicaState::replicaDirectoryId);
     }
 
     private static Set<RaftVoterEndpoint> known(QuorumInfo quorum, int node) {

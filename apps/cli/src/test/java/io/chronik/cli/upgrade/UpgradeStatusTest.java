@@ -41,7 +41,8 @@ class UpgradeStatusTest {
     private static RestartCheck check(UpgradeStatus status, List<Node> replicas, List<Node> isr) {
         var partition = new TopicPartitionInfo(0, isr.getFirst(), replicas, isr);
         var topics = List.of(new TopicDescription("t", false, List.of(partition)));
-        return RestartCheck.of(status, new StopCheck(MEMBERS, List.of(1, 2, 3), topics, Map.of("t", 2)));
+        return RestartCheck.of(
+                status, new StopCheck(MEMBERS, List.of(1, 2, 3), List.of(1, 2, 3), topics, Map.of("t", 2)));
     }
 
     @Test

@@ -34,7 +34,8 @@ public record NodeStatus(
                         counts.replicasOf(node.id()),
                         counts.inSyncOf(node.id()),
                         counts.leadersOf(node.id()),
-                        quorum.map(q -> q.roleOf(node.id())).orElse("-")))
+                        quorum.map(q -> node.isFenced() ? q.roleOf(node.id()) : q.roleOfActive(node.id()))
+                                .orElse("-")))
                 .toList();
     }
 }

@@ -23,16 +23,17 @@ public final class NodeWarnings {
 
     private NodeWarnings() {}
 
-    /// The distinct warnings of all active nodes. Skips a node that is not Chronik, times out, or denies
-    /// DESCRIBE_CONFIGS.
+    /// The distinct warnings of all active nodes, and about their votes. Skips a node that is not Chronik, times
+    /// out, or denies DESCRIBE_CONFIGS.
     public static List<String> of(Admin admin, ClusterNodes members) {
         List<ConfigResource> nodes = members.active().stream()
                 .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                 .toList();
         var configs = admin.describeConfigs(nodes, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS))
                 .values();
-        return nodes.stream()
-                .flatMap(node -> warnings(node.name(), requireNonNull(configs.get(node))))
+        return Stream.concat(
+                        MembershipHealth.warnings(admin, members).stream(),
+                        nodes.stream().flatMap(node -> warnings(node.name(), requireNonNull(configs.get(node)))))
                 .distinct()
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.chronik.admin.cluster;
 import io.chronik.protocol.AdminResults;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.clients.admin.Admin;
@@ -20,6 +21,9 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
             long logEndOffset,
             long lag,
             @Nullable Long lastCaughtUpMs) {}
+
+    /// A voter that has not had the whole log for this long cannot be counted on. An idle one fetches twice a second.
+    private static final long MAX_BEHIND_MS = 5_000;
 
     /// Empty if the cluster does not support DescribeQuorum.
     public static Optional<Quorum> of(Admin admin) {
@@ -58,12 +62,53 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
         return timestamp.isPresent() && timestamp.getAsLong() >= 0 ? timestamp.getAsLong() : null;
     }
 
+    /// The nodes whose votes can be counted on: they follow the leader with the data directory that votes.
+    public List<Integer> workingVoters() {
+        return voters.stream()
+                .filter(voter -> !isDisplaced(voter) && !isBehind(voter))
+                .map(Replica::id)
+                .toList();
+    }
+
+    /// Whether the voter's node has since followed the leader with another data directory.
+    private boolean isDisplaced(Replica voter) {
+        return observers.stream().anyMatch(other -> other.id() == voter.id() && caughtUpMs(other) > caughtUpMs(voter));
+    }
+
+    private boolean isBehind(Replica voter) {
+        if (voter.id() == leader) return false;
+        // A new leader has no time for a voter until its second fetch.
+        if (voter.lastCaughtUpMs() == null) return voter.logEndOffset() < 0 || voter.logEndOffset() < highWatermark;
+        return voters.stream().anyMatch(other -> caughtUpMs(other) - caughtUpMs(voter) > MAX_BEHIND_MS);
+    }
+
+    private static long caughtUpMs(Replica replica) {
+        return Objects.requireNonNullElse(replica.lastCaughtUpMs(), -1L);
+    }
+
+    /// One warning for each of the `active` nodes whose vote cannot be counted on.
+    public List<String> warnings(List<Integer> active) {
+        return voters.stream()
+                .filter(voter -> active.contains(voter.id()) && (isDisplaced(voter) || isBehind(voter)))
+                .map(voter -> "node " + voter.id() + " cannot vote in the metadata quorum: "
+                        + (isDisplaced(voter)
+                                ? "its vote is still with another data directory"
+                                : "it is not keeping up with the metadata log"))
+                .toList();
+    }
+
+    /// As [#roleOf], but `lagging` for a voter that does not keep up.
+    public String roleOfActive(int node) {
+        String role = roleOf(node);
+        return role.equals("voter") && !workingVoters().contains(node) ? "lagging" : role;
+    }
+
     /// `leader`, `voter`, `observer`, or `-` if the leader knows of no replica on the node.
     public String roleOf(int node) {
         if (node == leader) {
             return "leader";
         }
-        if (voters.stream().anyMatch(voter -> voter.id() == node)) {
+        if (voters.stream().anyMatch(voter -> voter.id() == node && !isDisplaced(voter))) {
             return "voter";
         }
         return observers.stream().anyMatch(observer -> observer.id() == node) ? "observer" : "-";
