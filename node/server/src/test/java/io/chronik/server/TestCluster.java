@@ -147,6 +147,13 @@ public final class TestCluster implements AutoCloseable {
                 .untilAsserted(assertion);
     }
 
+    /// Removes and returns the fatal failures so far, for a test that expects one.
+    public List<Throwable> takeFatal() {
+        List<Throwable> taken = List.copyOf(fatal);
+        fatal.removeAll(taken);
+        return taken;
+    }
+
     public Admin admin() {
         return admin.get();
     }

@@ -1,5 +1,6 @@
 package io.chronik.net.peer;
 
+import io.chronik.base.Backoff;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.liveness.LoadAwareClock;
 import io.chronik.host.names.HostNames;
@@ -104,13 +105,20 @@ public final class NettyPeerNetwork implements PeerNetwork {
         EventLoops on = loopsFor(purpose);
         boolean isClient = AS_CLIENT.contains(purpose);
         String clientId = isClient ? PeerIdentity.NODE_AS_CLIENT : "chronik-node-" + self;
+        boolean isRollCall = purpose == Purpose.ROLL_CALL;
         int expected = isClient ? PeerIdentity.ANY_NODE : nodeId;
         Dialer dialer = on.dialer(names, tls);
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
                 clock.on(dialer),
                 DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,
                 purpose == Purpose.HEARTBEAT);
-        return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), expected));
+        String name = isRollCall ? clientId + ROLL_CALL_SUFFIX : clientId;
+        return new PeerLink(
+                dialer,
+                timeouts,
+                isRollCall ? Backoff.OFF : PeerLink.BACKOFF,
+                address,
+                () -> new PeerIdentity(name, clusterId.get(), expected));
     }
 
     /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records

@@ -60,6 +60,7 @@ final class PeerLink implements PeerConnection {
 
     private final Dialer dialer;
     private final Timeouts timeouts;
+    private final Backoff backoff;
     private final Supplier<Optional<HostPort>> address;
     private final Supplier<PeerIdentity> identity;
     private final List<Consumer<Reason>> listeners = new CopyOnWriteArrayList<>();
@@ -75,9 +76,15 @@ final class PeerLink implements PeerConnection {
     private boolean retryScheduled;
     private boolean closed;
 
-    PeerLink(Dialer dialer, Timeouts timeouts, Supplier<Optional<HostPort>> address, Supplier<PeerIdentity> identity) {
+    PeerLink(
+            Dialer dialer,
+            Timeouts timeouts,
+            Backoff backoff,
+            Supplier<Optional<HostPort>> address,
+            Supplier<PeerIdentity> identity) {
         this.dialer = dialer;
         this.timeouts = timeouts;
+        this.backoff = backoff;
         this.address = address;
         this.identity = identity;
     }
@@ -162,7 +169,7 @@ final class PeerLink implements PeerConnection {
             return;
         }
         session = null;
-        backoffMs = ended.responded ? 0 : BACKOFF.after(backoffMs);
+        backoffMs = ended.responded ? 0 : backoff.after(backoffMs);
         retryAtMs = dialer.nowMs() + backoffMs;
         // Notify the listeners first, so that they know the reason when the requests fail.
         for (Consumer<Reason> told : listeners) told.accept(reason);
@@ -295,6 +302,7 @@ final class PeerLink implements PeerConnection {
                     if (lower) greet(theirs.maxVersion());
                     else end(Reason.UNREACHABLE);
                 }
+                case BROKER_NOT_AVAILABLE -> end(Reason.UNREACHABLE); // The node is starting.
                 default -> {
                     (backoffMs == 0 ? LOG.atWarn() : LOG.atDebug())
                             .addKeyValue(

@@ -8,6 +8,9 @@ import io.chronik.host.config.HostPort;
 /// Responses arrive in request order, so a long poll delays every later request. That is why each [Purpose] has its
 /// own connection.
 public interface PeerNetwork extends AutoCloseable {
+    /// Ends the client id of a [Purpose#ROLL_CALL] connection, which can so be recognized by its first bytes.
+    String ROLL_CALL_SUFFIX = "-roll-call";
+
     /// What a connection is for.
     enum Purpose {
         RAFT,
@@ -81,6 +84,8 @@ public interface PeerNetwork extends AutoCloseable {
         CLOCK,
         /// Compares replicas, and forwards requests about scrubs.
         SCRUB,
+        /// Tells the node at an address which member is expected there. The caller paces its attempts.
+        ROLL_CALL,
         PROBE
     }
 

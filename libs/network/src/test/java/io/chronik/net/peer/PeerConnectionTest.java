@@ -42,6 +42,7 @@ class PeerConnectionTest {
         PeerLink made = new PeerLink(
                 dialer,
                 new PeerLink.Timeouts(dialer, dialer, keepsConnection),
+                PeerLink.BACKOFF,
                 () -> address,
                 () -> new PeerIdentity("chronik-node-1", Optional.of("cluster"), 2));
         made.onClosed(reasons::add);

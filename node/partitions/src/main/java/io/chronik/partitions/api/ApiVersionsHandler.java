@@ -85,6 +85,10 @@ public final class ApiVersionsHandler implements ApiHandler {
     private Errors error(ApiVersionsRequest request) {
         if (request.hasUnsupportedRequestVersion()) return Errors.UNSUPPORTED_VERSION;
         if (!request.isValid()) return Errors.INVALID_REQUEST;
+        // A starting node serves none of what a peer that names it wants, and may not know its cluster yet.
+        if (identity.clusterId().isEmpty()
+                && request.data().clusterId() != null
+                && request.data().nodeId() == identity.nodeId()) return Errors.BROKER_NOT_AVAILABLE;
         return misrouted(request.data()) ? Errors.REBOOTSTRAP_REQUIRED : Errors.NONE;
     }
 

@@ -138,4 +138,16 @@ class ApisTest {
                     .isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(ask(apis, new ApiVersionsRequestData(), 2).errorCode()).isZero();
     }
+
+    @Test
+    void aStartingNodeDoesNotClaimToBeAnotherOne() {
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN)
+                .forNodes()
+                .buildStarting(new ApiVersionsHandler.Identity("", 1, () -> 0));
+
+        assertThat(ask(apis, client().setClusterId("cluster").setNodeId(1), 5).errorCode())
+                .isEqualTo(Errors.BROKER_NOT_AVAILABLE.code());
+        assertThat(ask(apis, client().setClusterId("cluster").setNodeId(2), 5).errorCode())
+                .isEqualTo(Errors.REBOOTSTRAP_REQUIRED.code());
+    }
 }

@@ -2,6 +2,7 @@ package io.chronik.quorum.directory;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.files.DamagedFiles;
+import io.chronik.log.disk.Ballast;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.quorum.NodeIdentity;
@@ -40,13 +41,13 @@ import org.jspecify.annotations.Nullable;
 /// that joins starts with an empty log and fetches everything. If a first start is interrupted before
 /// `node.properties` is written, the next one starts over.
 ///
-/// Thread-safe; the monitor guards `properties` and the file.
+/// Thread-safe; the monitor guards changes of `properties` and the file.
 public final class MetadataDirectory {
     private static final String PENDING_ID_FILE = "directory.id";
     private static final String BOOTSTRAP_SNAPSHOT = "00000000000000000000-0000000000.checkpoint";
 
     private final Path dataDir;
-    private @Nullable NodeProperties properties;
+    private volatile @Nullable NodeProperties properties;
     private @Nullable Uuid pendingId;
 
     public MetadataDirectory(Path dataDir) {
@@ -65,6 +66,10 @@ public final class MetadataDirectory {
     /// The file of the [RaftProgress].
     public Path progress() {
         return dataDir.resolve("metadata-progress");
+    }
+
+    public Ballast ballast() {
+        return new Ballast(new FileDisk(), dataDir);
     }
 
     public DamagedFiles damaged() {
@@ -111,14 +116,21 @@ public final class MetadataDirectory {
     }
 
     /// The [QuorumId] of the directory's cluster, once [#identity], [#bootstrap] or [#join] has established it.
-    public synchronized Optional<QuorumId> quorum() {
+    /// Never waits for the disk.
+    public Optional<QuorumId> quorum() {
         return Optional.ofNullable(properties).map(known -> known.identity().quorum());
     }
 
     /// The directory's id. A new directory generates and persists it here, because the bootstrapping node may write
     /// it into the voter set before this node has joined.
-    public synchronized Uuid directoryId() {
-        if (properties != null) return properties.identity().directoryId();
+    public Uuid directoryId() {
+        NodeProperties known = properties;
+        return known != null ? known.identity().directoryId() : pendingId();
+    }
+
+    private synchronized Uuid pendingId() {
+        NodeProperties known = properties;
+        if (known != null) return known.identity().directoryId();
         if (pendingId != null) return pendingId;
         Path file = dataDir.resolve(PENDING_ID_FILE);
         try {

@@ -23,7 +23,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 public record RaftProgress(OffsetAndEpoch end, long voteRank) {
     public static final RaftProgress NONE = new RaftProgress(new OffsetAndEpoch(0, 0), 0);
 
-    private static final int SIZE_BYTES = 24;
+    static final int SIZE_BYTES = 24;
 
     /// Grows with the epoch, and within an epoch when the node can no longer vote in it.
     public static long rankOf(ElectionState state) {
@@ -56,7 +56,7 @@ public record RaftProgress(OffsetAndEpoch end, long voteRank) {
         }
     }
 
-    private static int crc(ByteBuffer file, NodeIdentity identity) {
+    static int crc(ByteBuffer file, NodeIdentity identity) {
         CRC32C crc = new CRC32C();
         crc.update(identity.internalClusterId().getBytes(StandardCharsets.UTF_8));
         crc.update(identity.directoryId().toString().getBytes(StandardCharsets.UTF_8));

@@ -2,6 +2,7 @@ package io.chronik.quorum.host;
 
 import io.chronik.log.disk.Disk;
 import io.chronik.quorum.NodeIdentity;
+import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.directory.MetadataDirectory;
 import io.chronik.quorum.directory.RaftProgress;
 import io.chronik.quorum.raft.ChronikRaftLog;
@@ -15,8 +16,8 @@ import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.jspecify.annotations.Nullable;
 
-/// The files of a running member of the quorum. It stores the vote, records the [RaftProgress], and writes both again
-/// from memory if they are damaged. Thread-safe.
+/// The files of a running member of the quorum. It stores the vote, records the [RaftProgress] and the
+/// [CommitMark], and writes them again from memory if they are damaged. Thread-safe.
 public final class RaftFiles implements QuorumStateStore {
     private final Disk disk;
     private final MetadataDirectory directory;
@@ -26,6 +27,7 @@ public final class RaftFiles implements QuorumStateStore {
     private final Runnable wakeRaft;
 
     private RaftProgress progress;
+    private volatile @Nullable CommitMark mark;
     private @Nullable ElectionState vote;
     private KRaftVersion version = KRaftVersion.KRAFT_VERSION_1;
 
@@ -37,6 +39,12 @@ public final class RaftFiles implements QuorumStateStore {
         this.wakeRaft = wakeRaft;
         this.file = new QuorumStateFile(disk, directory.quorumState());
         this.progress = RaftProgress.read(directory.progress(), identity).orElse(RaftProgress.NONE);
+        CommitMark.read(directory.progress(), identity)
+                .filter(stored -> stored.offset() < log.end().offset())
+                .ifPresent(stored -> {
+                    mark = stored;
+                    log.neverTruncateBelow(stored.leastEnd().offset());
+                });
         log.verifyServedSnapshots();
         log.reportEndTo(this::onLogEnd);
     }
@@ -52,6 +60,17 @@ public final class RaftFiles implements QuorumStateStore {
         long sizeBytes = log.verify();
         if (log.isDamaged()) wakeRaft.run();
         return sizeBytes;
+    }
+
+    /// Never blocks.
+    public Optional<CommitMark> mark() {
+        return Optional.ofNullable(mark);
+    }
+
+    synchronized void onCommitted(CommitMark batch) {
+        if (mark().filter(known -> known.offset() >= batch.offset()).isPresent()) return;
+        batch.write(disk, directory.progress(), identity);
+        mark = batch;
     }
 
     /// Whether the log is damaged and not replaced yet.
@@ -96,6 +115,8 @@ public final class RaftFiles implements QuorumStateStore {
 
     private synchronized void verifyVoteAndProgress() {
         if (!RaftProgress.read(directory.progress(), identity).equals(Optional.of(progress))) store(progress);
+        if (!CommitMark.read(directory.progress(), identity).equals(mark()))
+            mark().ifPresent(known -> known.write(disk, directory.progress(), identity));
         if (vote == null || file.rank() == progress.voteRank()) return;
         directory.damaged().keep(file.path());
         file.writeElectionState(vote, version);

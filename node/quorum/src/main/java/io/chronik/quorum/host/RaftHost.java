@@ -13,6 +13,7 @@ import io.chronik.quorum.RaftSettings;
 import io.chronik.quorum.address.AddressAnnouncements;
 import io.chronik.quorum.address.AddressBook;
 import io.chronik.quorum.address.NodeAddress;
+import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.directory.MetadataDirectory;
 import io.chronik.quorum.directory.RaftEntry;
 import io.chronik.quorum.directory.RaftLogs;
@@ -20,6 +21,7 @@ import io.chronik.quorum.directory.RecoveredLog;
 import io.chronik.quorum.directory.UnusableDataDirectory;
 import io.chronik.quorum.raft.ChronikRaftLog;
 import io.chronik.quorum.raft.WaitForSpaceDisk;
+import io.chronik.quorum.transport.ElectionFloor;
 import io.chronik.quorum.transport.NoControllerDiagnosis;
 import io.chronik.quorum.transport.RaftPeers;
 import io.chronik.quorum.transport.RaftRecords;
@@ -36,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
@@ -43,6 +46,7 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.BatchReader;
@@ -89,11 +93,12 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final long recoveredIndex;
     private final RoutedTransport transport;
     private final AddressBook addresses;
+    private final ElectionFloor floor;
     private final RaftTime time;
     private final AppliedImage image;
     private final Consumer<Throwable> onFatal;
     private final KafkaScheduler background;
-    private final WaitForSpaceDisk disk = new WaitForSpaceDisk(new FileDisk());
+    private final WaitForSpaceDisk disk;
     private final ChronikRaftLog log;
     private final RaftFiles files;
     private final KafkaRaftClient<RaftEntry> client;
@@ -103,8 +108,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final AppliedIndex applied = new AppliedIndex();
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final ElectionOrder electionOrder = new ElectionOrder();
-    private final PeerMessageGuard guard =
-            new PeerMessageGuard(new BackoffMessageQueue(this::publishPosition), this::role);
+    private final BackoffMessageQueue queue = new BackoffMessageQueue(this::publishPosition);
+    private final PeerMessageGuard guard = new PeerMessageGuard(queue, this::role);
     private final Thread thread;
     /// The log end offset when this directory was first seen to be a voter. Used on the Raft thread, like the next
     /// field.
@@ -130,13 +135,15 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         this.identity = identity;
         this.directory = directory;
         this.addresses = peers.addresses();
-        this.transport = new RoutedTransport(peers.transport(), addresses);
+        this.floor = peers.floor();
+        this.transport = new RoutedTransport(peers.transport(), addresses, floor);
         this.time = new RaftTime(peers.clock(), timers::nowMs);
         this.listener = ListenerName.normalised(settings.listener());
         this.image = image;
         this.onFatal = onFatal;
         this.background = new KafkaScheduler(1, true, "chronik-metadata-background-");
         this.background.startup();
+        this.disk = new WaitForSpaceDisk(new FileDisk(), directory.ballast()::release);
         this.log = RaftLogs.open(disk, directory, settings.sizes());
         this.recoveredIndex = log.endOffset().offset() - 1;
         this.metrics = new Metrics(time);
@@ -232,6 +239,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             addresses.onAnnounced(announced.get());
             return CompletableFuture.completedStage(AddressAnnouncements.response(addresses.self()));
         }
+        if (!floor.admits(request))
+            return CompletableFuture.completedStage(RaftUtil.errorResponse(ApiKeys.VOTE, Errors.BROKER_NOT_AVAILABLE));
         return client.handle(new RaftRequest.Inbound(
                         ListenerName.normalised(fromListener),
                         correlationIds.incrementAndGet(),
@@ -284,6 +293,16 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         return client.voterNode(nodeId, listener).map(node -> new HostPort(node.host(), node.port()));
     }
 
+    @Override
+    public boolean isVoter(int nodeId, Uuid directoryId) {
+        return ChronikRaftClients.voterSet(client).isVoter(ReplicaKey.of(nodeId, directoryId));
+    }
+
+    @Override
+    public long busyMs() {
+        return queue.busyMs();
+    }
+
     public RaftFiles files() {
         return files;
     }
@@ -306,7 +325,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 .filter(contact -> votes ? isVoter(contact.nodeId()) : contact.nodeId() < 0)
                 .filter(contact -> !contact.address().equals(addresses.self().address()))
                 .toList();
-        return Optional.of(new NoControllerDiagnosis(votes, addresses.isCopy(), relevant).text());
+        return Optional.of(new NoControllerDiagnosis(votes, addresses.isCopy(), relevant).text()
+                + floor.obstacle().map(text -> " " + text).orElse(""));
     }
 
     /// The addresses that this node has sent Raft requests to.
@@ -453,10 +473,24 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         @Override
         public void handleCommit(BatchReader<RaftEntry> reader) {
             try (reader) {
-                while (reader.hasNext()) apply(reader.next());
+                CommitMark mark = null;
+                while (reader.hasNext()) {
+                    Batch<RaftEntry> batch = reader.next();
+                    apply(batch);
+                    if (!isRoutine(batch))
+                        mark = new CommitMark(batch.baseOffset(), batch.epoch(), batch.appendTimestamp());
+                }
+                floor.end();
+                if (mark != null) files.onCommitted(mark);
             } catch (RuntimeException failure) {
                 throw fatal(failure);
             }
+        }
+
+        /// An idle cluster writes these, so snapshots of its disks differ in them. Losing them changes nothing.
+        private static boolean isRoutine(Batch<RaftEntry> batch) {
+            return !batch.records().isEmpty()
+                    && batch.records().stream().allMatch(entry -> entry.command() instanceof Command.RecordNodeIndexes);
         }
 
         private void apply(Batch<RaftEntry> batch) {

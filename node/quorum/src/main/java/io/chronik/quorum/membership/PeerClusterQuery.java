@@ -2,6 +2,7 @@ package io.chronik.quorum.membership;
 
 import io.chronik.base.Tags;
 import io.chronik.host.config.HostPort;
+import io.chronik.net.peer.PeerConnection;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.net.peer.TaggedFields;
@@ -24,8 +25,16 @@ public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.
     }
 
     public CompletionStage<DescribeClusterResponseData> describe(HostPort address) {
-        var request = TaggedFields.add(new DescribeClusterRequestData(), Tags.PEER_CLUSTER_QUERY, new byte[0]);
-        return network.to(address, Purpose.PROBE)
+        return send(network.to(address, Purpose.PROBE), request());
+    }
+
+    static DescribeClusterRequestData request() {
+        return TaggedFields.add(new DescribeClusterRequestData(), Tags.PEER_CLUSTER_QUERY, new byte[0]);
+    }
+
+    static CompletionStage<DescribeClusterResponseData> send(
+            PeerConnection connection, DescribeClusterRequestData request) {
+        return connection
                 .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
                 .thenApply(answer -> {
                     try {

@@ -71,6 +71,7 @@ public final class ChronikRaftLog implements RaftLog {
     private final BackgroundExecutor background;
     private final long retentionBytes;
     private boolean dirty;
+    private long committedBeforeStart;
     private volatile long highWatermark;
     private volatile boolean isDamaged;
     private volatile boolean verifiesSnapshots;
@@ -345,7 +346,7 @@ public final class ChronikRaftLog implements RaftLog {
                 && scan.end().equals(end);
     }
 
-    /// From now on a snapshot is read in full before a peer gets a part of it, and counts as missing if it is damaged.
+    /// From now on a peer gets only verified parts of a snapshot, which counts as missing once it is found damaged.
     public void verifyServedSnapshots() {
         verifiesSnapshots = true;
     }
@@ -367,13 +368,19 @@ public final class ChronikRaftLog implements RaftLog {
 
     // ---- Truncation ----
 
+    /// The entries below `endOffset` were committed before this process started.
+    public synchronized void neverTruncateBelow(long endOffset) {
+        committedBeforeStart = endOffset;
+    }
+
     @Override
     public synchronized void truncateTo(long offset) {
-        if (offset < highWatermark) {
+        long committed = Math.max(highWatermark, committedBeforeStart);
+        if (offset < committed) {
             throw new IllegalArgumentException("the leader's metadata log ends at " + offset
-                    + ", below the offset " + highWatermark
+                    + ", below the offset " + committed
                     + " that this node knows to be committed: the disks of a majority have been lost or"
-                    + " restored to an older state");
+                    + " restored to an older state; see docs/operations/replace.md");
         }
         if (offset < log.view().endOffset()) endListener.accept(new OffsetAndEpoch(0, NO_EPOCH));
         log.truncateTo(offset);

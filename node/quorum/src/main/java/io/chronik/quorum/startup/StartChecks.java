@@ -8,6 +8,7 @@ import io.chronik.host.startup.CodecLibraries;
 import io.chronik.host.startup.StartFailure;
 import io.chronik.net.response.ErrorResponses;
 import io.chronik.net.transport.ReservedPort;
+import io.chronik.quorum.directory.BootstrapMarker;
 import io.chronik.quorum.directory.NodeProperties;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,6 +78,7 @@ public final class StartChecks {
             throw new StartFailure("the data directory " + directory + " belongs to Apache Kafka (it has a"
                     + " meta.properties); choose another with --data-dir");
         }
+        if (found.isPresent()) new BootstrapMarker(directory).check();
         Optional<String> expected = config.expectedClusterId();
         if (found.isPresent() && expected.isPresent()) {
             NodeProperties.checkCluster(directory, found.get().identity(), expected.get());

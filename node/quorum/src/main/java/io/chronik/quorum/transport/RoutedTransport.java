@@ -29,10 +29,12 @@ import org.apache.kafka.raft.RaftUtil;
 public final class RoutedTransport implements RaftTransport {
     private final RaftTransport transport;
     private final AddressBook addresses;
+    private final ElectionFloor floor;
     /// By node id; addresses whose node is not known have negative ids.
     private final Map<Integer, Contact> contacts = new ConcurrentSkipListMap<>();
 
-    public RoutedTransport(RaftTransport transport, AddressBook addresses) {
+    public RoutedTransport(RaftTransport transport, AddressBook addresses, ElectionFloor floor) {
+        this.floor = floor;
         this.transport = transport;
         this.addresses = addresses;
     }
@@ -41,6 +43,7 @@ public final class RoutedTransport implements RaftTransport {
     public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
         Node wanted = request.destination();
         int id = wanted.id();
+        if (!floor.admits(request.data())) return unavailable(request);
         // The address came from an AddRaftVoter request, and may be invalid.
         if (AddressAnnouncements.node(0, wanted.host(), wanted.port()).isEmpty()) return transport.send(request);
         HostPort stored = new HostPort(wanted.host(), wanted.port());
@@ -49,10 +52,7 @@ public final class RoutedTransport implements RaftTransport {
                 : addresses.route(new NodeAddress(id, stored));
         if (route.isEmpty()) {
             contacts.put(id, new Contact(id, stored, Outcome.NOT_CONTACTED));
-            ApiMessage unavailable =
-                    RaftUtil.errorResponse(ApiKeys.forId(request.data().apiKey()), Errors.BROKER_NOT_AVAILABLE);
-            return CompletableFuture.completedStage(
-                    new RaftResponse.Inbound(request.correlationId(), unavailable, wanted));
+            return unavailable(request);
         }
         HostPort address = route.get();
         Node destination = new Node(id, address.host(), address.port());
@@ -64,6 +64,12 @@ public final class RoutedTransport implements RaftTransport {
                     contacts.put(id, new Contact(id, address, outcome));
                     if (outcome == Outcome.LEADS) onFetched((FetchResponseData) response.data());
                 });
+    }
+
+    private static CompletionStage<RaftResponse.Inbound> unavailable(RaftRequest.Outbound request) {
+        ApiMessage error = RaftUtil.errorResponse(ApiKeys.forId(request.data().apiKey()), Errors.BROKER_NOT_AVAILABLE);
+        return CompletableFuture.completedStage(
+                new RaftResponse.Inbound(request.correlationId(), error, request.destination()));
     }
 
     /// Records the address that the leader reports for itself. A node that replays an old part of the log would

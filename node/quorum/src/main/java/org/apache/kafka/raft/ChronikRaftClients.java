@@ -34,9 +34,12 @@ public final class ChronikRaftClients {
 
     /// The ids of the newest voter set in the client's log, committed or not.
     public static Set<Integer> voters(KafkaRaftClient<?> client) {
-        return Set.copyOf(((KRaftControlRecordStateMachine) CONTROL_RECORDS.getVolatile(client))
-                .lastVoterSet()
-                .voterIds());
+        return Set.copyOf(voterSet(client).voterIds());
+    }
+
+    /// The same set with the voters' directory ids.
+    public static VoterSet voterSet(KafkaRaftClient<?> client) {
+        return ((KRaftControlRecordStateMachine) CONTROL_RECORDS.getVolatile(client)).lastVoterSet();
     }
 
     /// What of the client is ours to choose.

@@ -6,6 +6,7 @@ import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.tls.Encryption;
 import io.chronik.net.transport.BindFailure;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.RaftSettings;
@@ -14,22 +15,31 @@ import io.chronik.quorum.address.AddressBook;
 import io.chronik.quorum.address.AddressChange;
 import io.chronik.quorum.address.NodeAddress;
 import io.chronik.quorum.address.NodeIdentityProbe;
+import io.chronik.quorum.directory.BootstrapMarker;
 import io.chronik.quorum.directory.MetadataDirectory;
 import io.chronik.quorum.directory.RecoveredLog;
 import io.chronik.quorum.directory.StaleDiskCheck;
 import io.chronik.quorum.directory.UnusableDataDirectory;
 import io.chronik.quorum.membership.ClusterDiscovery;
+import io.chronik.quorum.membership.HistoryCheck;
+import io.chronik.quorum.membership.HistoryCheck.Verdict;
+import io.chronik.quorum.membership.MemberCall;
 import io.chronik.quorum.membership.PeerClusterQuery;
 import io.chronik.quorum.repair.MetadataCheck;
 import io.chronik.quorum.repair.MetadataRefetch;
+import io.chronik.quorum.transport.ElectionFloor;
 import io.chronik.quorum.transport.PeerRaftChannel;
 import io.chronik.quorum.transport.RaftPeers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -39,13 +49,14 @@ import org.slf4j.LoggerFactory;
 /// from its data directory, bootstraps a new cluster, or discovers the cluster through the configured peers.
 public record ClusterEntry(NodeResources resources) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
+    private static final long HISTORY_RETRY_MS = 1_000;
 
     /// Blocks until the node has a cluster, which is forever if the configured peers never respond.
-    public static MetadataQuorum enter(NodeResources resources) throws BindFailure {
+    public static MetadataQuorum enter(NodeResources resources) throws BindFailure, InterruptedException {
         return resources.lifecycle().onStop(new ClusterEntry(resources).startQuorum());
     }
 
-    private MetadataQuorum startQuorum() throws BindFailure {
+    private MetadataQuorum startQuorum() throws BindFailure, InterruptedException {
         MetadataDirectory directory = resources.directory();
         NodePeers peers = resources.peers();
         Lanes lanes = resources.lanes();
@@ -56,25 +67,27 @@ public record ClusterEntry(NodeResources resources) {
         Optional<String> loss = known.isEmpty() ? Optional.empty() : new MetadataCheck(found, directory, raft).run();
         AddressChange addressChange = addressChange(found, known.isEmpty() || loss.isPresent(), raft);
         FenceWatch fence = resources.lifecycle().onStop(new FenceWatch(resources, found, addressChange.addresses()));
+        List<NodeAddress> storedPeers = directory.knownPeers().read();
+        RaftSettings withPeers = withPeers(raft, storedPeers, addressChange.addresses());
+        // The node that began a cluster alone knows the others only from its disk.
+        RaftSettings usual = raft.bootstrap().isEmpty() ? withPeers : raft;
+        ElectionFloor floor = new ElectionFloor();
+        Supplier<CompletableFuture<Verdict>> history = historyCheck(found, withPeers, addressChange.addresses(), floor);
+        CompletableFuture<Verdict> verdict = history.get();
         NodeIdentity identity = found;
-        if (loss.isPresent())
-            identity = refetch(
-                    loss.get(),
-                    found,
-                    withKnownPeers(raft, addressChange.addresses()),
-                    addressChange.addresses(),
-                    fence);
+        if (loss.isPresent()) identity = refetch(loss.get(), found, withPeers, addressChange.addresses(), fence);
         else if (known.isPresent())
             identity = fence.checkAtStart(
-                    query -> StaleDiskCheck.check(found, directory, raft, addressChange.addresses(), query));
+                    query -> StaleDiskCheck.check(found, directory, usual, addressChange.addresses(), query));
+        if (loss.isEmpty() && identity.equals(found) && verdict.join() == Verdict.FORGOTTEN) stayOut(history);
         if (fence.foundClusterDown()) resources.clientPorts().bindEarly(peers.clock());
         peers.join(identity.internalClusterId(), _ -> Optional.empty());
         Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
                 directory,
-                identity.equals(found) ? raft : withKnownPeers(raft, addressChange.addresses()),
-                raftPeers(raft, addressChange.addresses()),
+                identity.equals(found) ? usual : withPeers,
+                raftPeers(raft, addressChange.addresses(), floor),
                 timers,
                 config().controllerSettings().with(resources.memory().limits()),
                 new KafkaConfigCatalog(),
@@ -83,15 +96,45 @@ public record ClusterEntry(NodeResources resources) {
                 failure -> resources.node().fatal().fail("the metadata quorum failed", failure));
         if (addressChange.needsAnnouncer()) announce(quorum, raft.listener());
         fence.watch(quorum, raft.listener());
+        resources.lifecycle().onStop(new MemberWatch(resources, quorum, floor)).start(storedPeers);
         return quorum;
     }
 
-    private RaftPeers raftPeers(RaftSettings raft, AddressBook addresses) {
+    private Supplier<CompletableFuture<Verdict>> historyCheck(
+            NodeIdentity identity, RaftSettings raft, AddressBook addresses, ElectionFloor floor) {
+        List<HostPort> others = raft.bootstrap().stream()
+                .map(address -> new HostPort(address.getHostString(), address.getPort()))
+                .filter(addresses::mayContact)
+                .toList();
+        HistoryCheck check = new HistoryCheck(identity, resources.peers().network(), floor);
+        return () -> resources
+                .calls()
+                .mark()
+                .map(own -> check.run(own, others))
+                .orElseGet(() -> CompletableFuture.completedFuture(Verdict.UNKNOWN));
+    }
+
+    /// Blocks until a controller has this node's metadata. Following one that lacks it would delete topics.
+    private void stayOut(Supplier<CompletableFuture<Verdict>> history) throws InterruptedException {
+        String reason = "the controller lacks metadata that this node has committed, probably because another node was"
+                + " restored from an old disk snapshot. This node stays out of the cluster, and its data is untouched; see"
+                + " docs/operations/replace.md";
+        LOG.atError().log(reason);
+        resources.node().readiness().waitsFor(reason);
+        resources.calls().setHasOtherHistory(true);
+        do {
+            Thread.sleep(HISTORY_RETRY_MS);
+        } while (history.get().join() != Verdict.SHARED);
+        resources.calls().setHasOtherHistory(false);
+        LOG.atInfo().log("a controller has this node's metadata; joining the cluster");
+    }
+
+    private RaftPeers raftPeers(RaftSettings raft, AddressBook addresses, ElectionFloor floor) {
         NodePeers peers = resources.peers();
         var channel = new PeerRaftChannel(
                 peers.network(), raft.listener(), raft.times().request());
         return new RaftPeers(
-                resources.metrics().metered(channel), addresses, peers.clocks().quorum());
+                resources.metrics().metered(channel), addresses, peers.clocks().quorum(), floor);
     }
 
     /// Blocks until the other nodes have a controller.
@@ -110,17 +153,16 @@ public record ClusterEntry(NodeResources resources) {
         resources.node().readiness().waitsFor("waiting for a controller among the other nodes, because " + loss);
         Lane timers =
                 resources.lanes().lane("metadata refetch", resources.peers().clock());
-        MetadataRefetch refetch =
-                new MetadataRefetch(identity, directory, raft, () -> raftPeers(raft, addresses), timers);
+        MetadataRefetch refetch = new MetadataRefetch(
+                identity, directory, raft, () -> raftPeers(raft, addresses, new ElectionFloor()), timers);
         Optional<NodeIdentity> repaired = Optional.empty();
         while (repaired.isEmpty()) repaired = fence.checkAtStart(refetch::attempt);
         return repaired.get();
     }
 
-    private RaftSettings withKnownPeers(RaftSettings raft, AddressBook addresses) {
-        Stream<InetSocketAddress> stored = resources.directory().knownPeers().read().stream()
-                .flatMap(peer -> addresses.route(peer).stream())
-                .map(ClusterEntry::unresolved);
+    private static RaftSettings withPeers(RaftSettings raft, List<NodeAddress> peers, AddressBook addresses) {
+        Stream<InetSocketAddress> stored =
+                peers.stream().flatMap(peer -> addresses.route(peer).stream()).map(ClusterEntry::unresolved);
         return raft.withBootstrap(
                 Stream.concat(raft.bootstrap().stream(), stored).distinct().toList(), raft.autoJoin());
     }
@@ -159,11 +201,7 @@ public record ClusterEntry(NodeResources resources) {
 
     private NodeIdentity newIdentity(MetadataDirectory directory, RaftSettings raft) {
         ClusterConfig cluster = config().cluster();
-        if (cluster.bootstrapsAlone()) {
-            String id = config().expectedClusterId()
-                    .orElseGet(() -> Uuid.randomUuid().toString());
-            return directory.bootstrap(config().nodeId(), id, raft, List.of());
-        }
+        if (cluster.bootstrapsAlone()) return joinCallerOrBootstrap(directory, raft);
         var discovery = new ClusterDiscovery(
                 ClusterDiscovery.policy(config().nodeId(), directory.directoryId(), cluster),
                 new PeerClusterQuery(resources.peers().network()),
@@ -171,6 +209,33 @@ public record ClusterEntry(NodeResources resources) {
         resources.node().readiness().dependsOn(() -> Optional.of(waiting(discovery.missing())));
         return ClusterDiscovery.settle(
                 discovery.start().join(), config().nodeId(), config().expectedClusterId(), directory, raft);
+    }
+
+    private NodeIdentity joinCallerOrBootstrap(MetadataDirectory directory, RaftSettings raft) {
+        boolean hasCertificate = resources.node().tls().nodes().mode() != Encryption.Mode.NEVER;
+        MemberCall call = resources
+                .node()
+                .firstStart()
+                .awaitCall(resources.calls().firstCall(), hasCertificate)
+                .filter(heard -> MemberWatch.mayJoin(config(), heard))
+                .orElse(null);
+        if (call == null) {
+            new BootstrapMarker(config().storage().directory()).write(System.currentTimeMillis());
+            String id = config().expectedClusterId()
+                    .orElseGet(() -> Uuid.randomUuid().toString());
+            return directory.bootstrap(config().nodeId(), id, raft, List.of());
+        }
+        LOG.atWarn()
+                .addKeyValue("cluster", call.quorum().clusterId())
+                .addKeyValue("caller", call.caller())
+                .log("the data directory is empty, and a cluster expects this node at this address; joining it");
+        try {
+            directory.knownPeers().update(call.others());
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "cannot use data directory " + config().storage().directory() + ": " + e, e);
+        }
+        return directory.join(config().nodeId(), call.quorum().toString());
     }
 
     private static String waiting(List<String> missing) {

@@ -7,6 +7,7 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.host.lane.Lanes;
 import io.chronik.net.transport.ReservedPort;
+import io.chronik.quorum.startup.FirstStart;
 import io.chronik.quorum.startup.IsrReadiness;
 import io.chronik.quorum.startup.Readiness;
 import io.chronik.quorum.startup.StartChecks;
@@ -36,7 +37,8 @@ public record ConfiguredNode(
         NodeHttp http,
         NodeMetricsSource metricsSource,
         Readiness readiness,
-        FatalFailure fatal) {
+        FatalFailure fatal,
+        FirstStart firstStart) {
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredNode.class);
 
     public static ConfiguredNode configure(
@@ -49,6 +51,7 @@ public record ConfiguredNode(
         Features features = available.enabledBy(config.settings());
         Map<String, ReservedPort> ports = StartChecks.reservePorts(config, lifecycle::onStop);
         StartChecks.dataDirectory(config);
+        FirstStart firstStart = lifecycle.onStop(FirstStart.of(config));
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
 
         FatalFailure fatal = new FatalFailure(onFatal);
@@ -80,7 +83,7 @@ public record ConfiguredNode(
                 tls.http(),
                 metrics.network());
         http.openRegistry(tls.registry(), metrics.network());
-        return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal);
+        return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal, firstStart);
     }
 
     /// The port number of each client listener, by name and in the configured order.

@@ -26,7 +26,7 @@ final class NodeFiles implements AutoCloseable {
             1,
             100,
             TimeUnit.MILLISECONDS,
-            new ArrayBlockingQueue<>(2),
+            new ArrayBlockingQueue<>(3),
             Thread.ofPlatform().name("chronik-node-files").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
@@ -41,6 +41,7 @@ final class NodeFiles implements AutoCloseable {
     void start() {
         resources.lifecycle().onStop(this);
         resources.node().context().health().add(this::findings);
+        checks.execute(resources.directory().ballast()::adjust);
         resources.lanes().every(INTERVAL_MS, () -> checks.execute(this::onInterval));
         quorum.controller().addListener(delta -> {
             if (!delta.nodes().isEmpty()) checks.execute(this::storePeers);
@@ -56,6 +57,7 @@ final class NodeFiles implements AutoCloseable {
     }
 
     private void onInterval() {
+        resources.directory().ballast().adjust();
         readAheadBytes -= BYTES_PER_INTERVAL;
         try {
             if (readAheadBytes <= 0 && !checks.isShutdown()) readAheadBytes = verify();

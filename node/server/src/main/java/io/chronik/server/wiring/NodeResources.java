@@ -15,7 +15,9 @@ import io.chronik.net.peer.TaggedFields;
 import io.chronik.net.transport.EventLoops;
 import io.chronik.partitions.handover.DataDisk;
 import io.chronik.partitions.handover.ProbeFile;
+import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.directory.MetadataDirectory;
+import io.chronik.quorum.membership.CallResponder;
 import io.chronik.quorum.membership.ClusterDiscovery;
 import io.chronik.quorum.startup.ClientPorts;
 import io.chronik.quorum.startup.StartChecks;
@@ -44,6 +46,7 @@ public record NodeResources(
         ClientPorts clientPorts,
         NodePeers peers,
         HostPort internalAddress,
+        CallResponder calls,
         CompletableFuture<Void> fenced) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
 
@@ -58,7 +61,11 @@ public record NodeResources(
         // Both come before the internal listener. A node that tells its peers "no cluster yet" must have read its
         // identity, and must hold the lock of the directory.
         MetadataDirectory directory = new MetadataDirectory(config.storage().directory());
-        directory.identity(config.nodeId());
+        Optional<CommitMark> mark = directory
+                .identity(config.nodeId())
+                .flatMap(identity -> CommitMark.read(directory.progress(), identity));
+        directory.ballast().releaseIfFull();
+        CallResponder calls = new CallResponder(config.nodeId(), () -> mark);
         DataDisk disk =
                 new DataDisk(new ProbeFile(new FileDisk(), config.storage().directory()));
         LogStore store = context.lifecycle().onStop(openStore(node, disk));
@@ -68,13 +75,14 @@ public record NodeResources(
         EventLoops loops =
                 context.lifecycle().onStop(EventLoops.start(Runtime.getRuntime().availableProcessors()));
         CompletableFuture<HostPort> ownAddress = new CompletableFuture<>();
+        node.firstStart().endListening();
         NodePeers peers = context.lifecycle()
                 .onStop(new NodePeers(
                         config,
                         loops,
                         context.metrics().network(),
                         node.tls().nodes(),
-                        discoveryHandler(config, directory, ownAddress)));
+                        discoveryHandler(config, directory, calls, ownAddress)));
         HostPort internal = ListenerAddresses.internalForOthers(
                 config.listeners(), peers.port(), () -> OwnHost.of(config.cluster(), config.nodeId()));
         ownAddress.complete(internal);
@@ -105,6 +113,7 @@ public record NodeResources(
                 context.lifecycle().onStop(new ClientPorts(loops, node.reservedPorts())),
                 peers,
                 internal,
+                calls,
                 new CompletableFuture<>());
     }
 
@@ -120,18 +129,21 @@ public record NodeResources(
     }
 
     /// Handles DescribeCluster from peers until this node has a cluster, and later that of a [PeerClusterQuery]. A peer
-    /// of
-    /// an earlier release is not told the [QuorumId], so that it cannot join a recovered cluster.
+    /// of an earlier release is not told the [QuorumId], so that it cannot join a recovered cluster.
     private static ApiHandler discoveryHandler(
-            NodeConfig config, MetadataDirectory directory, CompletableFuture<HostPort> ownAddress) {
+            NodeConfig config,
+            MetadataDirectory directory,
+            CallResponder calls,
+            CompletableFuture<HostPort> ownAddress) {
         return request -> {
             boolean knowsRecoveries = TaggedFields.find(request.body().data(), Tags.PEER_CLUSTER_QUERY)
                     .isPresent();
             Optional<String> clusterId = directory.quorum().map(id -> knowsRecoveries ? id.toString() : id.clusterId());
-            var _ = ownAddress.thenAccept(own ->
-                    request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(
+            var _ = ownAddress.thenAccept(own -> request.reply(new DescribeClusterResponse(calls.respond(
+                    request.body().data(),
+                    ClusterDiscovery.withCandidacy(
                             ClusterDiscovery.response(clusterId, config.nodeId(), directory.directoryId(), own),
-                            config.cluster().dynamicQuorum()))));
+                            config.cluster().dynamicQuorum())))));
         };
     }
 
