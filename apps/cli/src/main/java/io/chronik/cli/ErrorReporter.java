@@ -7,9 +7,13 @@ import io.chronik.commands.output.OneLine;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.DidYouMean;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -39,9 +43,26 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
                 .filter(ConnectionOptions.class::isInstance)
                 .map(ConnectionOptions.class::cast)
                 .findFirst();
-        return connection.isPresent() && TimeoutDiagnosis.isTimeout(error)
-                ? TimeoutDiagnosis.reason(connection.get())
-                : AdminResults.reason(error);
+        if (connection.isEmpty()) return AdminResults.reason(error);
+        boolean isTimeout = TimeoutDiagnosis.isTimeout(error);
+        Optional<String> expired = isTimeout || isTlsFailure(error) ? expired(connection.get()) : Optional.empty();
+        return expired.orElseGet(
+                () -> isTimeout ? TimeoutDiagnosis.reason(connection.get()) : AdminResults.reason(error));
+    }
+
+    private static boolean isTlsFailure(Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .anyMatch(SslAuthenticationException.class::isInstance);
+    }
+
+    /// A node's alert does not always say why it rejects a certificate.
+    private static Optional<String> expired(ConnectionOptions connection) {
+        return connection
+                .certificate()
+                .map(own -> own.getNotAfter().toInstant())
+                .filter(end -> end.isBefore(Instant.now()))
+                .map(end -> "this client's certificate has expired (" + end + "); if it is the administrator's from"
+                        + " `chronik security init`, run `chronik security renew`");
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.CompactionSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.PartitionDirectory;
@@ -65,6 +66,32 @@ class FollowerLogTest {
                 .containsExactly("0=a0", "1=b0", "2=a1", "3=b1", "4=a2", "5=b2");
         assertThat(follower.view().epochAt(5)).hasValue(3);
         assertThat(follower.view().durableEndOffset()).isZero();
+    }
+
+    @Test
+    void offsetsGoBeyondWhatAnIntAndAnIndexEntryHold() throws IOException {
+        // Given the gaps of a compacted log, of which the first ends at the last offset that a segment can have
+        follower.configure(
+                LogSettings.defaults().withCompaction(new CompactionSettings(true, 0, Long.MAX_VALUE, 0.5, 0)));
+        long[] offsets = {0, Integer.MAX_VALUE - 1, 1L << 32};
+        ByteBuffer bytes = fetched();
+        int size = second(bytes);
+        for (int i = 0; i < offsets.length; i++) {
+            ByteBuffer batch = bytes.slice(i * size, size).putLong(0, offsets[i]);
+            assertThat(follower.appendAsFollower(MemoryRecords.readableRecords(batch), 2000))
+                    .isInstanceOf(Appended.class);
+        }
+        var _ = follower.appendAsLeader(Batches.of(1000, "c"), 4, Origin.CLIENT, 2000);
+        TestLogs.sync(follower);
+
+        // When
+        disk.kill();
+        PartitionLog reopened = logs.open(LogSettings.defaults());
+
+        // Then
+        assertThat(TestLogs.readAll(reopened.view(), Integer.MAX_VALUE - 1))
+                .containsExactly("2147483646=a1", "2147483647=b1", "4294967296=a2", "4294967297=b2", "4294967298=c");
+        assertThat(TestLogs.readAll(reopened.view(), (1L << 32) + 2)).containsExactly("4294967298=c");
     }
 
     static Stream<Arguments> wrong() {

@@ -269,7 +269,7 @@ class LeadingPartitionTest extends OneReplica {
         assertThat(answers.getLast())
                 .isInstanceOfSatisfying(
                         AppendOutcome.Rejected.class,
-                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
     }
 
     @Test
@@ -327,7 +327,7 @@ class LeadingPartitionTest extends OneReplica {
         assertThat(answerTo(1))
                 .isInstanceOfSatisfying(
                         AppendOutcome.Rejected.class,
-                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
         assertThat(List.of(answerTo(0), answerTo(1)))
                 .containsExactly(new AppendOutcome.Committed(2, -1, 1), new AppendOutcome.Committed(3, -1, 1));
     }

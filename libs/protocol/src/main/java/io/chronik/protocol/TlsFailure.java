@@ -20,7 +20,8 @@ final class TlsFailure {
         if (lower.contains("no name matching") || lower.contains("subject alternative"))
             return "the node's certificate does not match the host name that this client connected to: " + detail;
         if (lower.contains("notafter") || lower.contains("expired on"))
-            return "the node's certificate has expired; rotate it with `chronik security renew`: " + detail;
+            return "the node's certificate has expired; rotate it with `chronik security renew`, or replace it if it"
+                    + " is from a keystore of your own: " + detail;
         if (lower.contains("notbefore"))
             return "the node's certificate is not valid yet; check the clocks of both machines: " + detail;
         if (lower.contains("unrecognized ssl message") || lower.contains("plaintext connection"))

@@ -1,6 +1,6 @@
 package io.chronik.tls;
 
-import java.time.Instant;
+import io.chronik.tls.renewal.CertificateExpiry;
 
 /// Records when the certificates that a node presents expire. Called on any thread.
 @FunctionalInterface
@@ -10,5 +10,5 @@ public interface CertificateMeter {
 
     /// `shownBy` is a listener's name, or `node` for the certificate from the cluster's settings. Replaces the
     /// previous value for that name.
-    void onCertificate(String shownBy, Instant ends);
+    void onCertificate(String shownBy, CertificateExpiry expiry);
 }

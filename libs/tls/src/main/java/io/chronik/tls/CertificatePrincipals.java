@@ -1,7 +1,10 @@
 package io.chronik.tls;
 
 import io.chronik.host.config.NodeSettings;
+import io.chronik.tls.renewal.NodeIssuer;
 import java.net.InetAddress;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
@@ -25,7 +28,18 @@ final class CertificatePrincipals {
         }
     }
 
+    /// @throws IllegalArgumentException if a node has issued the certificate, which could name any user in it
     KafkaPrincipal principal(SSLSession session, InetAddress peer, String listener) {
+        if (isFromNode(session))
+            throw new IllegalArgumentException("a certificate that a node has issued cannot authenticate a client");
         return builder.build(new SslAuthenticationContext(session, peer, listener));
+    }
+
+    private static boolean isFromNode(SSLSession session) {
+        try {
+            return session.getPeerCertificates()[0] instanceof X509Certificate own && NodeIssuer.hasIssued(own);
+        } catch (SSLPeerUnverifiedException anonymous) {
+            return false;
+        }
     }
 }

@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.config.ConfigResource;
@@ -27,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// The last valid values are stored next to the node's key. A restarting node needs them before it has any
 /// metadata, because the other nodes may accept only TLS.
 ///
-///     <dataDir>/tls/node.key          generated when the first certificate signing request is needed
-///     <dataDir>/tls/certificate.pem   the node's certificate chain
+///     <dataDir>/tls/node.key          generated for the first certificate signing request; also the issuer's key
+///     <dataDir>/tls/certificate.pem   the certificates that the node was given; see [SelfRenewal]
 ///     <dataDir>/tls/authorities.pem   the trusted CAs
 ///     <dataDir>/tls/security          off, optional or required
 ///     <dataDir>/tls/copy              all of them again; see [StoredTls]
@@ -64,17 +68,29 @@ public final class ClusterTls {
     private final StoredTls stored;
     private final int nodeId;
     private final InterNodeTls nodes;
+    private final InstantSource clock;
+    private final SelfRenewal renewal = new SelfRenewal();
     private final List<WatchedKeys.KeyConsumer> others = new ArrayList<>();
     /// The settings that were last applied or found invalid.
     private Settings seen = Settings.NONE;
 
     private Settings restored = Settings.NONE;
+    /// The settings behind the keys in use.
+    private Settings used = Settings.NONE;
+    /// The value of `chronik.tls.certificate` that the stored certificate replaces, or empty. Null before the first.
+    private @Nullable String superseded;
     private volatile String security = SecurityMode.OFF;
     private volatile boolean hasKeys;
 
     /// `nodes` receives the keys too. If the internal listener has its own key files, pass an instance that it does
     /// not use.
     public ClusterTls(Path dataDir, int nodeId, InterNodeTls nodes) {
+        this(dataDir, nodeId, nodes, InstantSource.system());
+    }
+
+    /// `clock` is the machine's, by which TLS verifies certificates.
+    public ClusterTls(Path dataDir, int nodeId, InterNodeTls nodes, InstantSource clock) {
+        this.clock = clock;
         this.directory = dataDir.resolve(DIRECTORY);
         this.stored = new StoredTls(dataDir);
         this.nodeId = nodeId;
@@ -97,6 +113,7 @@ public final class ClusterTls {
             stored.recover();
             if (!Files.exists(file(CERTIFICATE))) return;
             kept = new Settings(stored.read(SECURITY).strip(), stored.read(CERTIFICATE), stored.read(AUTHORITIES));
+            renewal.restore(NodeKey.issuer(stored.read(KEY)));
             keys = keys(kept);
         } catch (IOException | InvalidKeysException bad) {
             LOG.atWarn()
@@ -106,6 +123,12 @@ public final class ClusterTls {
             return;
         }
         use(kept, keys);
+        if (keys.expiry().isBefore(clock.instant()))
+            LOG.atError()
+                    .addKeyValue("validUntil", keys.expiry())
+                    .log("this node's certificate has expired, so no node or client accepts it; stop the node, and"
+                            + " issue a new one with `chronik security admit " + nodeId + " --data-dir "
+                            + directory.getParent() + "`");
         restored = kept;
         seen = kept;
         security = kept.security;
@@ -114,7 +137,7 @@ public final class ClusterTls {
     /// Applies the settings if they have changed, and returns whether TLS has just become required. `newest` is
     /// read under the lock, so that a late call cannot restore older settings. Blocks on the disk.
     public synchronized boolean apply(Supplier<ClusterImage> newest) {
-        Settings now = Settings.of(newest.get(), nodeId);
+        Settings now = withAdmitted(Settings.of(newest.get(), nodeId));
         verifyFiles();
         if (now.equals(seen)) return false;
         boolean before = seen.security.equals(SecurityMode.REQUIRED);
@@ -137,13 +160,52 @@ public final class ClusterTls {
         return now.security.equals(SecurityMode.REQUIRED) && !before;
     }
 
+    /// `chronik security admit` gives a stopped node a certificate that the cluster's settings lack. It stays in
+    /// use until that setting changes, or the node would return to an expired one.
+    private Settings withAdmitted(Settings cluster) {
+        if (superseded == null)
+            superseded = isOlder(cluster.certificate, restored.certificate) ? cluster.certificate : "";
+        if (!superseded.equals(cluster.certificate)) superseded = "";
+        return superseded.isEmpty()
+                ? cluster
+                : new Settings(cluster.security, restored.certificate, cluster.authorities);
+    }
+
+    private static boolean isOlder(String chain, String other) {
+        if (chain.isBlank() || other.isBlank() || chain.equals(other)) return false;
+        try {
+            return issuedAt(chain).isBefore(issuedAt(other));
+        } catch (InvalidKeysException reportedWhenUsed) {
+            return false;
+        }
+    }
+
+    private static Instant issuedAt(String chain) throws InvalidKeysException {
+        return Pem.certificates(chain, CERTIFICATE).getFirst().getNotBefore().toInstant();
+    }
+
+    /// Renews the certificate if the node may, and it is due.
+    public synchronized void renew() {
+        try {
+            Optional<KeyMaterial> renewed = renewal.renewed(clock.instant());
+            if (renewed.isPresent()) use(used, renewed.get());
+        } catch (InvalidKeysException bad) {
+            LOG.atError().addKeyValue("reason", bad.getMessage()).log("cannot use this node's renewed certificate");
+        }
+    }
+
+    /// The key that the CA can certify, so that this node renews its certificate by itself.
+    public synchronized PublicKey issuerKey() {
+        return renewal.issuerKey();
+    }
+
     private KeyMaterial keys(Settings settings) throws InvalidKeysException {
         KeyMaterial keys = new KeyMaterial(
                 NodeKey.read(file(KEY)).getPrivate(),
                 Pem.certificates(settings.certificate, "chronik.tls.certificate"),
                 Pem.certificates(settings.authorities, "chronik.tls.authorities"));
         keys.entries().getFirst().check("chronik.tls.certificate");
-        return keys;
+        return renewal.onGiven(keys, clock.instant());
     }
 
     private void use(Settings settings, KeyMaterial keys) throws InvalidKeysException {
@@ -151,6 +213,7 @@ public final class ClusterTls {
                 settings.security.equals(SecurityMode.REQUIRED) ? Encryption.Mode.REQUIRED : Encryption.Mode.ACCEPTED;
         for (WatchedKeys.KeyConsumer other : others) other.use(keys);
         nodes.use(keys, mode, !settings.security.equals(SecurityMode.OFF));
+        used = settings;
         hasKeys = true;
     }
 
@@ -165,7 +228,7 @@ public final class ClusterTls {
     }
 
     private void keep(Settings settings) throws IOException {
-        stored.write(settings.authorities, settings.security, settings.certificate);
+        stored.write(settings.authorities, settings.security, settings.certificate, renewal.keysInUse());
     }
 
     private Path file(String name) {

@@ -18,19 +18,20 @@ public record KeyFileWatcher(Lane clock, Executor workers, CertificateMeter mete
     /// on the disk.
     public void watch(NodeSettings settings, String listener, WatchedKeys.KeyConsumer user)
             throws InvalidKeysException {
-        watch(new WatchedKeys(settings, listener, user, meter));
+        poll(new WatchedKeys(settings, listener, user, meter)::refresh);
     }
 
-    private void watch(WatchedKeys keys) {
+    /// Runs `check` every two seconds from now on.
+    void poll(Runnable check) {
         clock.after(
                 PAUSE_MS,
                 () -> workers.execute(() -> {
                     try {
-                        keys.refresh();
+                        check.run();
                     } catch (RuntimeException failure) {
-                        LOG.atError().setCause(failure).log("failed to check the TLS files for changes; retrying");
+                        LOG.atError().setCause(failure).log("failed to check for a new TLS certificate; retrying");
                     }
-                    watch(keys);
+                    poll(check);
                 }));
     }
 }

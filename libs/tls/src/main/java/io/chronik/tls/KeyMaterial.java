@@ -1,5 +1,6 @@
 package io.chronik.tls;
 
+import io.chronik.tls.renewal.CertificateExpiry;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -44,6 +45,10 @@ public record KeyMaterial(List<KeyEntry> entries, List<X509Certificate> authorit
                         entry -> entry.certificate().getNotAfter().toInstant(),
                         BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())))
                 .values());
+    }
+
+    CertificateExpiry expiries() {
+        return CertificateExpiry.of(expiry(), chain(), authorities);
     }
 
     @Override

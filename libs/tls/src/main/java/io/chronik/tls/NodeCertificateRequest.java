@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,21 +24,32 @@ public final class NodeCertificateRequest {
     private final Path keyFile;
     private final NodeUri name;
     private final Supplier<Collection<String>> hosts;
+    private final Supplier<PublicKey> issuerKey;
     private @Nullable String made;
+    /// The issuer's key in that request. It changes when the renewal is withdrawn.
+    private @Nullable PublicKey offered;
 
     /// `hosts` are the names and addresses at which clients and other nodes reach this node.
-    public NodeCertificateRequest(Path dataDir, String clusterId, int nodeId, Supplier<Collection<String>> hosts) {
+    public NodeCertificateRequest(
+            Path dataDir,
+            String clusterId,
+            int nodeId,
+            Supplier<Collection<String>> hosts,
+            Supplier<PublicKey> issuerKey) {
         this.keyFile = dataDir.resolve(ClusterTls.DIRECTORY).resolve(ClusterTls.KEY);
         this.name = new NodeUri(clusterId, nodeId);
         this.hosts = hosts;
+        this.issuerKey = issuerKey;
     }
 
     /// Returns the request as PEM text. A missing one is generated only if it is `wanted`.
     public synchronized Optional<String> text(boolean wanted) {
-        if (made == null && wanted) {
+        if (wanted && !issuerKey.get().equals(offered)) {
             try {
                 KeyPair keys = Files.exists(keyFile) ? NodeKey.read(keyFile) : NodeKey.make(keyFile);
-                made = CertificateRequest.of(keys, name, hosts.get());
+                PublicKey issuer = issuerKey.get();
+                made = CertificateRequest.of(keys, issuer, name, hosts.get());
+                offered = issuer;
                 LOG.atInfo()
                         .addKeyValue("fingerprint", fingerprint(keys))
                         .log("created a certificate signing request; compare this key fingerprint before you sign it");

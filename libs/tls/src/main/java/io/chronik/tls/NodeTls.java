@@ -9,19 +9,36 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.net.tls.Encryption;
+import io.chronik.tls.renewal.ExpiryWarnings;
+import io.chronik.tls.renewal.NodeIssuer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// All of a node's TLS: between nodes, from the cluster's settings, on the HTTP port, and on each client listener.
 public record NodeTls(
-        InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, HttpTls registry, Map<Listener, Encryption> clients) {
+        InterNodeTls nodes,
+        ClusterTls ofCluster,
+        HttpTls http,
+        HttpTls registry,
+        Map<Listener, Encryption> clients,
+        ExpiryWarnings warnings) {
 
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
     /// settings. Blocks on the disk.
-    public static NodeTls open(NodeConfig config, Lanes lanes, CertificateMeter meter) throws InvalidKeysException {
+    public static NodeTls open(NodeConfig config, Lanes lanes, CertificateMeter metrics) throws InvalidKeysException {
+        ExpiryWarnings warnings = new ExpiryWarnings(
+                config.nodeId(), Duration.ofDays(config.settings().number("chronik.certificate.warning.days")));
+        CertificateMeter meter = (shownBy, expiry) -> {
+            metrics.onCertificate(shownBy, expiry);
+            warnings.onCertificate(shownBy, expiry);
+        };
         KeyFileWatcher watch = new KeyFileWatcher(lanes.lane("keys"), lanes.workers(), meter);
         Listener internal = config.listeners().internal();
         InterNodeTls nodes = new InterNodeTls(config.settings(), internal.name());
@@ -36,9 +53,18 @@ public record NodeTls(
         Map<Listener, Encryption> clients = new HashMap<>();
         for (Listener listener : config.listeners().clients())
             clients.put(listener, client(config.settings(), listener, ofCluster, watch));
-        ofCluster.addKeyConsumer(keys -> meter.onCertificate("node", keys.expiry()));
+        ofCluster.addKeyConsumer(keys -> meter.onCertificate(ExpiryWarnings.NODE, keys.expiries()));
+        AtomicBoolean renews = new AtomicBoolean();
+        ofCluster.addKeyConsumer(keys -> {
+            if (NodeIssuer.hasIssued(keys.certificate()) && !renews.getAndSet(true)) watch.poll(ofCluster::renew);
+        });
         ofCluster.restore();
-        return new NodeTls(nodes, ofCluster, http, registry, Map.copyOf(clients));
+        return new NodeTls(nodes, ofCluster, http, registry, Map.copyOf(clients), warnings);
+    }
+
+    /// For health: the certificates that expire soon.
+    public List<String> findings() {
+        return warnings.findings(Instant.now(), ofCluster.isOn());
     }
 
     /// The TLS of a client listener.

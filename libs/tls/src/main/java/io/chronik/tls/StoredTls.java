@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -54,9 +56,10 @@ final class StoredTls {
     }
 
     /// Stores these beside the node's key.
-    void write(String authorities, String security, String certificate) throws IOException {
+    void write(String authorities, String security, String certificate, Optional<KeyPair> issuer) throws IOException {
+        String key = NodeKey.withIssuer(read(ClusterTls.KEY), issuer);
         String mark = MARK + checksum(authorities + security + certificate) + "\n";
-        texts = Stream.of(read(ClusterTls.KEY), mark + authorities, security, mark + certificate)
+        texts = Stream.of(key, mark + authorities, security, mark + certificate)
                 .map(text -> new String(text.getBytes(StandardCharsets.US_ASCII), StandardCharsets.US_ASCII))
                 .toList();
         replaceDiffering(_ -> {});

@@ -75,7 +75,7 @@ public final class WatchedKeys {
 
     private void use(KeyMaterial keys) throws InvalidKeysException {
         user.use(keys);
-        meter.onCertificate(listener, keys.expiry());
+        meter.onCertificate(listener, keys.expiries());
         if (keys.expiry().isBefore(Instant.now()))
             LOG.atWarn()
                     .addKeyValue("listener", listener)

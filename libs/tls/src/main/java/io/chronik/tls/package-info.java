@@ -3,7 +3,7 @@
 /// because the internal listener and the HTTP port need it before the node has any metadata.
 ///
 /// Start at [NodeTls]. Keys come either from files that Kafka's `ssl.*` settings name ([WatchedKeys]), or from the
-/// cluster's dynamic settings ([ClusterTls]).
+/// cluster's dynamic settings ([ClusterTls], with [SelfRenewal]).
 @NullMarked
 package io.chronik.tls;
 

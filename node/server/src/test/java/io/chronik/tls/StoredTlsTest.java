@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +28,9 @@ class StoredTlsTest {
         NodeKey.write(file(ClusterTls.KEY), "key");
         for (String name : Stream.concat(FILES.stream(), Stream.of("copy")).toList()) {
             // Given
-            new StoredTls(dataDir).write("old CA", "off", "old certificate");
+            new StoredTls(dataDir).write("old CA", "off", "old certificate", Optional.empty());
             byte[] older = Files.readAllBytes(file(name));
-            new StoredTls(dataDir).write("CA", "required", "certificate");
+            new StoredTls(dataDir).write("CA", "required", "certificate", Optional.empty());
 
             // When
             harm.applyTo(file(name), older);
@@ -42,7 +43,7 @@ class StoredTlsTest {
     @Test
     void filesThatAnEarlierReleaseHasReplacedAreKept() throws Exception {
         NodeKey.write(file(ClusterTls.KEY), "key");
-        new StoredTls(dataDir).write("CA", "required", "certificate");
+        new StoredTls(dataDir).write("CA", "required", "certificate", Optional.empty());
 
         for (String name : FILES) NodeKey.write(file(name), "new");
 

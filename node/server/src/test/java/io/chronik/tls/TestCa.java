@@ -100,7 +100,8 @@ public final class TestCa {
     /// The keys of a node of the cluster `clusterId` that trusts this CA.
     public KeyMaterial node(String clusterId, int nodeId) throws Exception {
         KeyPair own = newKeys("EC");
-        String request = CertificateRequest.of(own, new NodeUri(clusterId, nodeId), List.of("localhost", "127.0.0.1"));
+        String request = CertificateRequest.of(
+                own, newKeys("EC").getPublic(), new NodeUri(clusterId, nodeId), List.of("localhost", "127.0.0.1"));
         return new KeyMaterial(own.getPrivate(), Pem.certificates(sign(request), "test"), List.of(certificate));
     }
 

@@ -186,7 +186,10 @@ class TlsOptionsTest {
         // Given
         Path tls = directory.resolve(ClusterTls.DIRECTORY);
         String request = CertificateRequest.of(
-                NodeKey.make(tls.resolve(ClusterTls.KEY)), new NodeUri("one", 1), List.of("localhost"));
+                NodeKey.make(tls.resolve(ClusterTls.KEY)),
+                NodeKey.generate().getPublic(),
+                new NodeUri("one", 1),
+                List.of("localhost"));
         Files.writeString(tls.resolve(ClusterTls.CERTIFICATE), authority.sign(request));
         Files.writeString(tls.resolve(ClusterTls.AUTHORITIES), TestCa.pem(authority.certificate()));
         Files.writeString(tls.resolve(ClusterTls.SECURITY), "required");

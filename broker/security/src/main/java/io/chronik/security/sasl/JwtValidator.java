@@ -83,7 +83,6 @@ final class JwtValidator {
         times.setAllowedClockSkewSeconds(Math.toIntExact(config.clockSkewMs() / 1_000));
         times.setRequireExp(true);
         times.setRequireIat(true);
-        times.setIatAllowedSecondsInTheFuture(0);
         return consumer.registerValidator(times).build();
     }
 

@@ -102,7 +102,6 @@ class JwtValidatorTest {
         "exp":1000600          | "exp":1e99         | no valid exp claim
         "iat":1000000,         |                    | no valid iat claim
         "exp":1000600          | "exp":999970       | has expired
-        "iat":1000000          | "iat":1000031      | not valid yet
         "iat":1000000          | "iat":1,"nbf":1000031 | not valid yet
         "sub":"alice",         |                    | no user name
         "alice"                | ""                 | no user name
@@ -154,6 +153,14 @@ class JwtValidatorTest {
         String nested = "[".repeat(20_000) + "]".repeat(20_000);
         for (String name : List.of("alg", "kid", "cty", "crit"))
             refused(ISSUER.token("{\"" + name + "\":" + nested + "}", CLAIMS), "token");
+    }
+
+    @Test
+    void aTokenFromAnIssuerWhoseClockIsAheadIsValid() throws InvalidTokenException {
+        String token = ISSUER.token(CLAIMS.replace("1000000", "1000300"));
+
+        assertThat(tokens(new Keys(ISSUER)).validate(token, NOW_MS).principalName())
+                .isEqualTo("alice");
     }
 
     @Test

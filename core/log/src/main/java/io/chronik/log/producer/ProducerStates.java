@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -423,9 +424,10 @@ public final class ProducerStates {
     }
 
     public void expire(long olderThanMs) {
-        for (ProducerEntry entry : entries.values()) {
+        for (Iterator<ProducerEntry> all = entries.values().iterator(); all.hasNext(); ) {
+            ProducerEntry entry = all.next();
             if (entry.updatedMs() >= olderThanMs || entry.open() != null) continue;
-            entries.remove(entry.producerId());
+            all.remove();
             rejectedBatches.remove(entry.producerId());
         }
         recount();

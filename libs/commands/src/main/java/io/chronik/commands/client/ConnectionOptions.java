@@ -3,8 +3,10 @@ package io.chronik.commands.client;
 import io.chronik.protocol.Failure;
 import io.chronik.tls.ClientPemKeys;
 import io.chronik.tls.InvalidKeysException;
+import io.chronik.tls.Pem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ public final class ConnectionOptions {
     private static final String VARIABLE = "CHRONIK_BOOTSTRAP";
     private static final String FILE_VARIABLE = "CHRONIK_COMMAND_CONFIG";
     private static final String BOOTSTRAP_PROPERTY = "bootstrap.servers";
+    private static final String CHAIN_PROPERTY = "ssl.keystore.certificate.chain";
 
     @Spec(Spec.Target.MIXEE)
     @SuppressWarnings("NullAway.Init")
@@ -61,6 +64,8 @@ public final class ConnectionOptions {
     /// The properties file to use, if it exists, when the user names none.
     private @Nullable Path defaultFile;
 
+    /// The properties to use if there is no file at all, and `-X` names no protocol.
+    private Map<String, String> fallback = Map.of();
     /// A command may make several clients; one check is enough.
     private volatile boolean protocolChecked;
 
@@ -68,6 +73,21 @@ public final class ConnectionOptions {
     /// file.
     public void useByDefault(Path file) {
         defaultFile = file;
+    }
+
+    /// Uses `client` if neither a file nor `-X` says how to connect.
+    public void useWithoutFile(Map<String, String> client) {
+        fallback = Map.copyOf(client);
+    }
+
+    /// The client's own certificate, if it has one in PEM format.
+    public Optional<X509Certificate> certificate() {
+        try {
+            String chain = withReadableKey(given(System.getenv()).values()).getOrDefault(CHAIN_PROPERTY, "");
+            return Pem.certificatesIfAny(chain, CHAIN_PROPERTY).stream().findFirst();
+        } catch (InvalidKeysException bad) {
+            throw new Failure(String.valueOf(bad.getMessage()), bad);
+        }
     }
 
     public int timeoutMs() {
@@ -143,6 +163,8 @@ public final class ConnectionOptions {
             given.readFile(Path.of(named.strip()));
         } else if (defaultFile != null && Files.exists(defaultFile)) {
             given.readFile(defaultFile);
+        } else if (!properties.containsKey("security.protocol")) {
+            fallback.forEach((name, value) -> given.put(name, value, "the default"));
         }
         try {
             properties.forEach((name, value) -> given.put(name, value, "-X"));

@@ -9,6 +9,7 @@ import io.chronik.net.peer.PeerConnection.PeerResponse;
 import io.chronik.net.peer.PeerConnection.Reason;
 import io.chronik.net.peer.ScriptedDialer.ScriptedWire;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,23 @@ class PeerConnectionTest {
     private static String cluster(CompletableFuture<PeerResponse> answer) {
         assertThat(answer).isCompleted();
         return ((DescribeClusterResponse) answer.join().body()).data().clusterId();
+    }
+
+    @Test
+    void correlationIdsWrap() throws ReflectiveOperationException {
+        // Given
+        Field last = PeerLink.class.getDeclaredField("lastCorrelationId");
+        last.setAccessible(true);
+        last.setInt(link, Integer.MAX_VALUE - 2);
+        List<CompletableFuture<PeerResponse>> answers = List.of(ask(5_000), ask(5_000), ask(5_000));
+        wire().acceptWith(SERVED);
+
+        // When
+        for (int i = 0; i < answers.size(); i++) wire().answerNext(named("c" + i));
+
+        // Then
+        assertThat(last.getInt(link)).isNegative();
+        assertThat(answers).map(PeerConnectionTest::cluster).containsExactly("c0", "c1", "c2");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.chronik.net.RecordedRequest;
 import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.api.records.SilentMeter;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -88,6 +89,25 @@ class FetchSessionTest {
         assertThat(topics(another)).containsExactly(longName);
         assertThat(error(grown)).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void theLastEpochIsFollowedByTheFirst() throws ReflectiveOperationException {
+        // Given
+        int id = fetch(BY_NAME, request(0, 0, "a")).sessionId();
+        FetchSessions sessions =
+                (FetchSessions) field(FetchHandler.class, "sessions").get(handler);
+        field(FetchSession.class, "nextEpoch").setInt(sessions.use(id, 0).orElseThrow(), Integer.MAX_VALUE);
+
+        // Then
+        for (int epoch : List.of(Integer.MAX_VALUE, 1, 2))
+            assertThat(error(fetch(BY_NAME, request(id, epoch)))).isEqualTo(Errors.NONE);
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     @Test

@@ -77,6 +77,7 @@ public record ConfiguredNode(
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());
+        context.health().add(tls::findings);
         IsrReadiness isr = new IsrReadiness(config.nodeId(), readiness, metricsSource::image);
         http.open(
                 new NodeRoutes(metricsSource, metrics, readiness, isr, fatal::hasFailed),

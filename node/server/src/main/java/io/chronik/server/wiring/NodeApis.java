@@ -126,7 +126,8 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
                 config().storage().directory(),
                 identity.clusterId(),
                 identity.nodeId(),
-                () -> OwnHost.names(config(), node.resources().internalAddress()));
+                () -> OwnHost.names(config(), node.resources().internalAddress()),
+                node.resources().node().tls().ofCluster()::issuerKey);
         // Most clients describe all settings, never one by name, so a CA in the cluster's settings counts as asking.
         return wanted -> {
             Map<String, String> generated = new HashMap<>();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Every test that the guarantees or the table of feature pairs name exists.
+/// Every test that the guarantees, the lifetimes or the table of feature pairs name exists.
 class GuaranteesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
@@ -29,6 +29,7 @@ class GuaranteesTest {
     @Test
     void everyTestNamedByAGuaranteeExists() throws IOException {
         List<MatchResult> named = NAMED.matcher(read(ROOT.resolve("docs/guarantees.md"))
+                        + read(ROOT.resolve("docs/lifetimes.md"))
                         + read(ROOT.resolve("docs/contributing/combined-tests.md")))
                 .results()
                 .toList();

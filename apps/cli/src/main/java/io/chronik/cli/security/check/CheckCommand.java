@@ -3,8 +3,10 @@ package io.chronik.cli.security.check;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.commands.output.OneLine;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 
@@ -22,7 +24,12 @@ public final class CheckCommand extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        List<SecurityFinding> findings = SecurityChecks.of(ObservedSecurity.of(admin, connection), Instant.now());
+        Instant now = Instant.now();
+        List<SecurityFinding> findings = Stream.concat(
+                        SecurityChecks.of(ObservedSecurity.of(admin, connection), now).stream(),
+                        connection.certificate().flatMap(own -> SecurityChecks.ofClient(own, now)).stream())
+                .sorted(Comparator.comparing(SecurityFinding::level))
+                .toList();
         output.show(findings, out -> {
             if (findings.isEmpty()) out.println("no security problems found");
             for (SecurityFinding finding : findings) {

@@ -4,6 +4,7 @@ import io.chronik.admin.security.ListedAcl;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.security.acl.AclPolicy;
+import io.chronik.tls.renewal.NodeIssuer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,14 @@ final class SecurityChecks {
         all.checkUsers();
         all.findings.sort(Comparator.comparing(SecurityFinding::level));
         return List.copyOf(all.findings);
+    }
+
+    /// The finding about the certificate with which the command has authenticated, which no node can renew.
+    static Optional<SecurityFinding> ofClient(X509Certificate own, Instant now) {
+        if (!own.getNotAfter().toInstant().isBefore(now.plus(CERTIFICATE_WARNING_PERIOD))) return Optional.empty();
+        return Optional.of(SecurityFinding.ending(
+                "the client certificate of " + own.getSubjectX500Principal().getName() + " expires on " + day(own),
+                "chronik security renew, if it is the administrator's"));
     }
 
     private void checkMode() {
@@ -114,6 +123,7 @@ final class SecurityChecks {
         if (node.shown().isEmpty() && !observed.rules().mode().equals(SecurityMode.OFF))
             findings.add(SecurityFinding.open("node " + node.id() + " does not use TLS: it has no certificate", INIT));
         if (node.shown().isEmpty() || !expiresWithin(node.shown().get(), CERTIFICATE_WARNING_PERIOD)) return;
+        if (NodeIssuer.hasIssued(node.shown().get())) return; // It is renewed until the CA expires.
         boolean isOurs = node.settings().containsKey("chronik.tls.certificate");
         findings.add(SecurityFinding.ending(
                 "the certificate of node " + node.id() + " expires on "

@@ -20,6 +20,8 @@ import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /// Sets up the administrator: a super user with a client certificate, a SCRAM password, and client properties
 /// files.
@@ -27,13 +29,23 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
     private static final String SUPER_USERS = "super.users";
     private static final int TIMEOUT_MS = 20_000;
 
-    /// Issues a client certificate. A valid existing one is kept unless `renewed` is set.
-    void certify(CertificateAuthority authority, Instant now, Duration life, boolean renewed) {
-        Optional<X509Certificate> before = files.read(SecurityDirectory.ADMIN)
+    static void checkName(String name, CommandLine command) {
+        if (!name.matches("[\\w.@-]{1,64}"))
+            throw new ParameterException(
+                    command, "--admin " + name + " is not a valid user name; use 1 to 64 letters, digits and . _ - @");
+    }
+
+    static Optional<X509Certificate> certificateIn(SecurityDirectory files) {
+        return files.read(SecurityDirectory.ADMIN)
                 .map(text -> Pems.certificates(
                         text, files.file(SecurityDirectory.ADMIN).toString()))
                 .filter(chain -> !chain.isEmpty())
                 .map(List::getFirst);
+    }
+
+    /// Issues a client certificate. A valid existing one is kept unless `renewed` is set.
+    void certify(CertificateAuthority authority, Instant now, Duration life, boolean renewed) {
+        Optional<X509Certificate> before = certificateIn(files);
         boolean isGood = !renewed
                 && before.filter(certificate -> authority.hasSigned(certificate)
                                 && certificate.getNotAfter().toInstant().isAfter(now.plus(ClusterTlsSetup.SOON)))

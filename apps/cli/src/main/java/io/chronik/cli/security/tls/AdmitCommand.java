@@ -4,28 +4,36 @@ import io.chronik.commands.client.BaseCommand;
 import io.chronik.commands.output.Output;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.protocol.Failure;
+import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.directory.NodeProperties;
 import io.chronik.tls.ClusterTls;
 import io.chronik.tls.Pem;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `chronik security admit`: issues the key and certificate that a new node needs to join a cluster that requires
-/// TLS. Works offline.
+/// `chronik security admit`: issues the key and certificate that a node needs to reach a cluster that requires TLS,
+/// because it is new or its certificate has expired. Works offline.
 @Command(
         name = "admit",
         description = {
-            "Issue a certificate for a new node, so that it can join a cluster that requires TLS.",
-            "Writes the key and certificate into the node's data directory. Run it before the node's first start."
+            "Issue a certificate for a new node, or for a stopped one whose certificate has expired.",
+            "Writes the key and certificate into the node's data directory, so that it can join a cluster that"
+                    + " requires TLS."
         },
         footer = {
             "",
@@ -42,15 +50,15 @@ public final class AdmitCommand extends BaseCommand {
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
-    @Parameters(paramLabel = "NODE", description = "The new node's ID, as in chronik start --node-id.")
+    @Parameters(paramLabel = "NODE", description = "The node's ID, as in chronik start --node-id.")
     private int node;
 
     @Option(
             names = "--data-dir",
             required = true,
             paramLabel = "DIR",
-            description = "The new node's data directory. If the node runs on another machine, copy the directory"
-                    + " there.")
+            description = "The node's data directory. If that is on another machine, name a new directory, and copy"
+                    + " its tls/ there.")
     private Path dataDir = Path.of("");
 
     @Option(
@@ -68,32 +76,69 @@ public final class AdmitCommand extends BaseCommand {
         CertificateAuthority authority = caFiles.authority()
                 .orElseThrow(() -> new Failure("no CA found in " + caFiles
                         + "; pass the directory that `chronik security init` created with --directory"));
-        output.show(admit(authority, Instant.now()), out -> {
+        Instant now = Instant.now();
+        caFiles.checkNotExpired(authority, now);
+        Optional<NodeProperties> started = NodeProperties.readAny(dataDir);
+        Result result = started.isPresent() ? readmit(started.get(), authority, now) : admit(authority, now);
+        output.show(result, out -> {
             out.println("node " + node + " can now join cluster " + authority.clusterId());
-            out.println("start it with --node-id " + node + " --data-dir " + dataDir + " --join HOST:PORT, then run"
-                    + " `chronik security init` again");
+            out.println(
+                    started.isPresent()
+                            ? "start it as usual, and run `chronik security renew` once the nodes are ready"
+                            : "start it with --node-id " + node + " --data-dir " + dataDir
+                                    + " --join HOST:PORT, then run `chronik security init` again");
         });
         return 0;
     }
 
-    /// Writes the certificate last, because the node ignores the other files without it.
+    /// The node must be stopped, because it would take the new files for damaged ones.
+    private Result readmit(NodeProperties started, CertificateAuthority authority, Instant now) {
+        NodeIdentity identity = started.identity();
+        if (identity.nodeId() != node || !identity.clusterId().equals(authority.clusterId()))
+            throw new Failure(dataDir + " belongs to node " + identity.nodeId() + " of cluster " + identity.clusterId()
+                    + ", not to node " + node + " of cluster " + authority.clusterId());
+        Path lock = dataDir.resolve("lock");
+        try (FileChannel channel = Files.exists(lock) ? FileChannel.open(lock, StandardOpenOption.WRITE) : null) {
+            if (channel != null && channel.tryLock() == null) throw running();
+            Result result = admit(authority, now);
+            SecurityDirectory.in(dataDir.resolve(ClusterTls.DIRECTORY))
+                    .giveToOwnerOf(dataDir.resolve(NodeProperties.FILE_NAME));
+            return result;
+        } catch (OverlappingFileLockException ofThisProcess) {
+            throw running();
+        } catch (IOException e) {
+            throw new Failure("cannot lock " + lock + ": " + e, e);
+        }
+    }
+
+    private Failure running() {
+        return new Failure(dataDir + " belongs to a node that has already started and still runs; stop it first, or"
+                + " use `chronik security renew` if it is ready");
+    }
+
+    /// Keeps the node's key, host names and security mode. Writes the certificate last, because the node ignores
+    /// the other files without it.
     private Result admit(CertificateAuthority authority, Instant now) {
-        if (Files.exists(dataDir.resolve(NodeProperties.FILE_NAME)))
-            throw new Failure(
-                    dataDir + " belongs to a node that has already started; use `chronik security renew` to issue a new"
-                            + " certificate for it");
         SecurityDirectory files = SecurityDirectory.in(dataDir.resolve(ClusterTls.DIRECTORY));
         KeyPair keys = files.read(ClusterTls.KEY)
                 .map(text -> Pems.pair(text, files.file(ClusterTls.KEY).toString()))
                 .orElseGet(() -> make(files));
-        Collection<String> names = CertificateHosts.all(hosts);
+        Collection<String> names = CertificateHosts.all(hosts, formerHosts(files));
         List<X509Certificate> chain =
                 authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
         files.write(ClusterTls.AUTHORITIES, Pem.text(authority.trusted()));
-        files.write(ClusterTls.SECURITY, SecurityMode.REQUIRED);
+        if (files.read(ClusterTls.SECURITY).isEmpty()) files.write(ClusterTls.SECURITY, SecurityMode.REQUIRED);
         files.write(ClusterTls.CERTIFICATE, Pem.text(chain));
         return new Result(
                 node, files.toString(), ClusterTlsSetup.day(chain.getFirst()).toString(), names);
+    }
+
+    private static Set<String> formerHosts(SecurityDirectory files) {
+        String text = files.read(ClusterTls.CERTIFICATE).orElse("");
+        return Pems.certificates(text, files.file(ClusterTls.CERTIFICATE).toString()).stream()
+                .findFirst()
+                .map(CertificateHosts::of)
+                .orElse(Set.of());
     }
 
     private static KeyPair make(SecurityDirectory files) {

@@ -2,6 +2,7 @@ package io.chronik.cli.security.tls;
 
 import io.chronik.base.Digests;
 import io.chronik.protocol.Failure;
+import io.chronik.tls.renewal.NodeIssuer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -24,6 +26,10 @@ import org.bouncycastle.asn1.x509.GeneralName;
 record CertificateAuthority(
         PrivateKey key, X509Certificate certificate, List<X509Certificate> crossSigned, List<X509Certificate> former) {
     private static final Duration LIFE = Duration.ofDays(3_650);
+    /// For at least this long, a CA vouches for its successor, even if it has expired. Nodes ignore the expiry of a
+    /// CA that they trust, and learn the successor only through certificates that they accept.
+    private static final Duration HANDOVER = Duration.ofDays(30);
+
     private static final int FINGERPRINT_IN_NAME = 8;
 
     /// A private key and its certificate chain.
@@ -62,7 +68,7 @@ record CertificateAuthority(
                 successor.publicKey(),
                 issuer(),
                 now,
-                certificate.getNotAfter().toInstant()));
+                Collections.max(List.of(end(), now.plus(HANDOVER)))));
         crossSignedChain.addAll(crossSigned);
         List<X509Certificate> before = new ArrayList<>();
         before.add(certificate);
@@ -98,6 +104,17 @@ record CertificateAuthority(
         return chain(CertificateSigner.node(subject, request.key(), names, issuer(), now, end(now, life)));
     }
 
+    /// Certifies the [NodeIssuer] with which a node renews its certificate for as long as this CA is valid.
+    X509Certificate nodeIssuer(PublicKey issuerKey, int node, Collection<String> hosts, Instant now) {
+        String number = fingerprint(issuerKey).substring(0, FINGERPRINT_IN_NAME);
+        X500Name subject = CertificateSigner.name(NodeIssuer.NAME + node + " " + number, clusterId());
+        return CertificateSigner.nodeIssuer(subject, issuerKey, hosts, issuer(), now, end());
+    }
+
+    boolean hasExpired(Instant now) {
+        return end().isBefore(now);
+    }
+
     /// Creates a key and a client certificate for the user `name`.
     Identity client(String name, Instant now, Duration life) {
         KeyPair keys = CertificateSigner.newKeys();
@@ -128,10 +145,13 @@ record CertificateAuthority(
         return CertificateSigner.Issuer.of(certificate, key);
     }
 
+    private Instant end() {
+        return certificate.getNotAfter().toInstant();
+    }
+
     /// A certificate never outlives the CA that signs it.
     private Instant end(Instant now, Duration life) {
-        Instant own = certificate.getNotAfter().toInstant();
-        return now.plus(life).isBefore(own) ? now.plus(life) : own;
+        return Collections.min(List.of(now.plus(life), end()));
     }
 
     /// The SHA-256 of the encoded public key. Nodes log the fingerprint of theirs.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.util.IPAddress;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -50,6 +51,14 @@ final class CertificateHosts {
 
     static GeneralName name(String host) {
         return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+    }
+
+    /// The narrowest name constraint that permits `host`. That of a DNS name also permits the names below it.
+    static GeneralSubtree constraint(String host) {
+        return new GeneralSubtree(
+                IPAddress.isValid(host)
+                        ? new GeneralName(GeneralName.iPAddress, host + (host.contains(":") ? "/128" : "/32"))
+                        : new GeneralName(GeneralName.dNSName, host.replaceFirst("^\\*\\.", "")));
     }
 
     /// The hosts that `certificate` is valid for.

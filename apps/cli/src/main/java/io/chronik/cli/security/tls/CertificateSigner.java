@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -23,8 +24,10 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -97,6 +100,22 @@ final class CertificateSigner {
                 end,
                 builder -> builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                         .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
+    }
+
+    /// An intermediate CA that can sign for no other CA, and only for `hosts`.
+    static X509Certificate nodeIssuer(
+            X500Name subject, PublicKey key, Collection<String> hosts, Issuer issuer, Instant now, Instant end) {
+        GeneralSubtree[] permitted =
+                hosts.stream().map(CertificateHosts::constraint).toArray(GeneralSubtree[]::new);
+        return signed(
+                subject,
+                key,
+                issuer,
+                now,
+                end,
+                builder -> builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                        .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
+                        .addExtension(Extension.nameConstraints, true, new NameConstraints(permitted, null)));
     }
 
     /// A node's certificate, which is valid for both server and client authentication.

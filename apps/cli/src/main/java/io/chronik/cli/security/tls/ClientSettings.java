@@ -13,13 +13,21 @@ import java.util.stream.Collectors;
 record ClientSettings(String java, String librdkafka, String python) {
     /// For mutual TLS. `identity` holds both the key and the certificate.
     static ClientSettings byCertificate(String bootstrap, Path authority, Path identity) {
-        Map<String, String> java = java(bootstrap, "SSL", authority);
-        java.put("ssl.keystore.type", "PEM");
-        java.put("ssl.keystore.location", identity.toString());
+        Map<String, String> java = new LinkedHashMap<>(Map.of("bootstrap.servers", bootstrap));
+        java.putAll(javaByCertificate(authority, identity));
         Map<String, String> others = others(bootstrap, "ssl", authority);
         others.put("ssl.certificate.location", identity.toString());
         others.put("ssl.key.location", identity.toString());
         return of(java, others);
+    }
+
+    /// The Java properties for mutual TLS, without an address.
+    static Map<String, String> javaByCertificate(Path authority, Path identity) {
+        Map<String, String> java = java("", "SSL", authority);
+        java.remove("bootstrap.servers");
+        java.put("ssl.keystore.type", "PEM");
+        java.put("ssl.keystore.location", identity.toString());
+        return java;
     }
 
     /// For SCRAM over TLS.

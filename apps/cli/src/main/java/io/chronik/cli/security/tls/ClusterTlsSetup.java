@@ -2,13 +2,16 @@ package io.chronik.cli.security.tls;
 
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.commands.client.ConnectionOptions;
 import io.chronik.commands.client.TlsProbe;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.protocol.Failure;
 import io.chronik.tls.Pem;
 import java.io.IOException;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +48,10 @@ final class ClusterTlsSetup implements AutoCloseable {
     private final StepLog steps;
     private final Instant now;
     /// The certificate that each node is expected to present.
-    private final Map<Integer, X509Certificate> expected = new HashMap<>();
+    private final Map<Integer, NodeCertificates> expected = new HashMap<>();
+
+    /// Null unless a certificate has expired.
+    private @Nullable ControllerWrites controller;
 
     ClusterTlsSetup(Admin admin, ConnectionOptions connection, SecurityDirectory files, StepLog steps, Instant now) {
         this.admin = admin;
@@ -56,6 +63,16 @@ final class ClusterTlsSetup implements AutoCloseable {
         if (!members.clusterId().matches("[\\w.~-]{1,64}"))
             throw new Failure("the cluster ID " + members.clusterId()
                     + " cannot be used in a certificate; it must have 1 to 64 letters, digits and . _ ~ -");
+    }
+
+    /// Prepares for nodes whose certificates have expired. `client` has properties that accept those.
+    void expectExpired(Map<String, Object> client) {
+        boolean hasExpired = members.active().stream()
+                .flatMap(node -> shown(node).stream().limit(1))
+                .anyMatch(own -> own.getNotAfter().toInstant().isBefore(now));
+        if (!hasExpired) return;
+        controller = new ControllerWrites(members.preferredNode(), client);
+        steps.report("nodes", "have expired certificates, which only this command accepts");
     }
 
     /// The advertised addresses of the active nodes, as a value for `bootstrap.servers`.
@@ -82,10 +99,7 @@ final class ClusterTlsSetup implements AutoCloseable {
             if (!authority.clusterId().equals(members.clusterId()))
                 throw new Failure(files + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
                         + members.clusterId() + "; pass another directory with --directory");
-            if (authority.certificate().getNotAfter().toInstant().isBefore(now))
-                throw new Failure(
-                        "the CA in " + files + " has expired; delete " + files.file(SecurityDirectory.AUTHORITY)
-                                + " and run `chronik security init` to create a new one");
+            files.checkNotExpired(authority, now);
         });
         return known;
     }
@@ -114,7 +128,8 @@ final class ClusterTlsSetup implements AutoCloseable {
         }
         List<X509Certificate> all = new ArrayList<>(authority.trusted());
         before.stream().filter(one -> !all.contains(one)).forEach(all::add);
-        BrokerSettings.setForAll(admin, AUTHORITIES, Pem.text(all));
+        if (controller == null) BrokerSettings.setForAll(admin, AUTHORITIES, Pem.text(all));
+        else controller.set("", AUTHORITIES, Pem.text(all));
         steps.report("nodes", "now trust the CA");
     }
 
@@ -137,31 +152,78 @@ final class ClusterTlsSetup implements AutoCloseable {
         return text.isBlank() ? List.of() : Pems.certificates(text, name);
     }
 
-    /// Signs each active node's certificate request. Valid certificates are kept unless `renewed` is set.
-    void certify(CertificateAuthority authority, Collection<String> moreHosts, Duration life, boolean renewed) {
-        String mode = mode();
-        for (Node node : members.active()) {
-            Admin own = nodes.to(node, mode);
-            NodeCertificateRequest request =
-                    NodeCertificateRequest.read(request(own, node.id()), members.clusterId(), node.id());
-            List<X509Certificate> before = certificates(BrokerSettings.of(own, node.id()), CERTIFICATE);
-            Set<String> hosts = CertificateHosts.all(
-                    request.hosts(),
-                    List.of(node.host()),
-                    moreHosts,
-                    before.isEmpty() ? List.of() : CertificateHosts.of(before.getFirst()));
-            boolean isValid = !renewed && !before.isEmpty() && isValid(before.getFirst(), authority, request, hosts);
-            List<X509Certificate> chain = isValid ? before : authority.sign(request, node.id(), hosts, now, life);
-            if (!isValid) BrokerSettings.set(own, node.id(), CERTIFICATE, Pem.text(chain));
-            expected.put(node.id(), chain.getFirst());
-            steps.report(
-                    "node " + node.id(),
-                    (isValid ? "has a certificate, valid until " : "new certificate, valid until ")
-                            + day(chain.getFirst()) + " for " + String.join(", ", hosts) + "; key fingerprint: "
-                            + CertificateAuthority.fingerprint(request.key()).substring(0, FINGERPRINT_SHOWN));
+    /// Fails unless the cluster can no longer roll back. An earlier release would present the certificate that the
+    /// node was first given, which may have expired by then.
+    void checkCanRenewItself() {
+        int version = UpgradeProgress.of(admin, members).finalized();
+        if (version < MetadataVersions.LONG_ABSENCES)
+            throw new Failure("--auto-renew needs metadata version " + MetadataVersions.LONG_ABSENCES
+                    + ", but the cluster is at " + version + "; run `chronik cluster upgrade finalize` first");
+    }
+
+    /// @param autoRenew whether the nodes may renew their certificates; empty to leave that as it is
+    /// @param renewed whether valid certificates are replaced too
+    record Terms(Collection<String> moreHosts, Duration life, Optional<Boolean> autoRenew, boolean renewed) {
+        private Terms with(boolean renewsItself) {
+            return new Terms(moreHosts, life, Optional.of(renewsItself), renewed);
         }
+    }
+
+    /// Signs each active node's certificate request.
+    void certify(CertificateAuthority authority, Terms terms) {
+        String mode = mode();
+        Map<Node, NodeCertificates> before = new LinkedHashMap<>();
+        for (Node node : members.active()) before.put(node, certificatesOf(node, mode));
+        before.forEach((node, its) -> {
+            boolean renewsItself = terms.autoRenew.orElseGet(() -> its.keepsRenewing(before.values()));
+            certify(node, nodes.to(node, mode), its, authority, terms.with(renewsItself));
+        });
         absent().forEach(node -> steps.report(
-                "node " + node.id(), "is offline and got no certificate; run this command again when it is back"));
+                "node " + node.id(),
+                "is offline and got no certificate; run this command again when it is back. If its certificate has"
+                        + " expired, it first needs `chronik security admit " + node.id() + " --data-dir DIR`"));
+    }
+
+    private void certify(Node node, Admin own, NodeCertificates before, CertificateAuthority authority, Terms terms) {
+        NodeCertificateRequest request =
+                NodeCertificateRequest.read(request(own, node.id()), members.clusterId(), node.id());
+        Set<String> hosts = CertificateHosts.all(
+                request.hosts(),
+                List.of(node.host()),
+                terms.moreHosts,
+                before.isEmpty() ? List.of() : CertificateHosts.of(before.own()));
+        boolean renewsItself = terms.autoRenew.orElseThrow();
+        boolean isValid = !terms.renewed
+                && before.fit(authority, request, hosts, now, SOON)
+                && before.issuer().isPresent() == renewsItself
+                && !showsOther(node, before);
+        NodeCertificates given = before;
+        if (!isValid) {
+            given = new NodeCertificates(authority.sign(request, node.id(), hosts, now, terms.life));
+            if (renewsItself)
+                given = given.withIssuer(authority.nodeIssuer(issuerKey(node, request), node.id(), hosts, now));
+            if (controller == null) BrokerSettings.set(own, node.id(), CERTIFICATE, Pem.text(given.all()));
+            else controller.set(node.idString(), CERTIFICATE, Pem.text(given.all()));
+        }
+        expected.put(node.id(), given);
+        steps.report(
+                "node " + node.id(),
+                (isValid ? "has a certificate, valid until " : "new certificate, valid until ")
+                        + day(given.own()) + " for " + String.join(", ", hosts) + "; key fingerprint: "
+                        + CertificateAuthority.fingerprint(request.key()).substring(0, FINGERPRINT_SHOWN));
+        if (renewsItself)
+            steps.report("", "renews it by itself until " + day(given.issuer().orElseThrow()));
+        else if (before.issuer().isPresent()) steps.report("", "no longer renews it by itself");
+    }
+
+    private static PublicKey issuerKey(Node node, NodeCertificateRequest request) {
+        PublicKey key = request.issuerKey();
+        if (key == null) throw new Failure("node " + node.id() + " cannot renew its certificate; upgrade it first");
+        return key;
+    }
+
+    private NodeCertificates certificatesOf(Node node, String mode) {
+        return new NodeCertificates(certificates(BrokerSettings.of(nodes.to(node, mode), node.id()), CERTIFICATE));
     }
 
     List<Node> absent() {
@@ -176,17 +238,6 @@ final class ClusterTlsSetup implements AutoCloseable {
                 () -> BrokerSettings.of(admin, node).get(REQUEST));
     }
 
-    private boolean isValid(
-            X509Certificate certificate,
-            CertificateAuthority authority,
-            NodeCertificateRequest request,
-            Collection<String> hosts) {
-        return certificate.getPublicKey().equals(request.key())
-                && authority.hasSigned(certificate)
-                && CertificateHosts.of(certificate).containsAll(hosts)
-                && certificate.getNotAfter().toInstant().isAfter(now.plus(SOON));
-    }
-
     static LocalDate day(X509Certificate certificate) {
         return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
     }
@@ -196,23 +247,24 @@ final class ClusterTlsSetup implements AutoCloseable {
     }
 
     /// Waits until every node presents its certificate. A listener with its own keystore presents that one instead.
-    void awaitServed(CertificateAuthority authority) {
+    void awaitServed() {
         String mode = mode();
         for (Node node : members.active()) {
             String address = node.host() + ":" + node.port();
-            expected.computeIfAbsent(
-                    node.id(),
-                    id -> certificates(BrokerSettings.of(nodes.to(node, mode), id), CERTIFICATE).stream()
-                            .findFirst()
-                            .orElseThrow(() -> new Failure(
-                                    "node " + id + " has no certificate; run `chronik security init` again")));
-            X509Certificate shown = Await.soon(
-                    "node " + node.id() + " does not serve its certificate at " + address + "; see the node's log",
-                    () -> shown(node, authority));
-            boolean isOwn = shown.equals(expected.get(node.id()));
+            NodeCertificates given = expected.computeIfAbsent(node.id(), _ -> certificatesOf(node, mode));
+            if (given.isEmpty())
+                throw new Failure("node " + node.id() + " has no certificate; run `chronik security init` again");
+            List<X509Certificate> shown = Await.soon(
+                    "node " + node.id() + " does not serve its certificate at " + address
+                            + "; run `chronik security renew`, and see the node's log",
+                    () -> {
+                        List<X509Certificate> chain = shown(node);
+                        return chain.isEmpty() || isOther(chain, given) ? null : chain;
+                    });
             steps.report(
                     "node " + node.id(),
-                    "serves TLS at " + address + (isOwn ? "" : " with the certificate from its own keystore"));
+                    "serves TLS at " + address
+                            + (given.areBehind(shown) ? "" : " with the certificate from its own keystore"));
         }
     }
 
@@ -226,16 +278,22 @@ final class ClusterTlsSetup implements AutoCloseable {
         }
     }
 
-    private @Nullable X509Certificate shown(Node node, CertificateAuthority authority) {
+    private boolean showsOther(Node node, NodeCertificates given) {
+        List<X509Certificate> chain = shown(node);
+        return !chain.isEmpty() && isOther(chain, given);
+    }
+
+    /// Whether `chain` is from this cluster's CA, but from before `given` or from `chronik security admit`.
+    private boolean isOther(List<X509Certificate> chain, NodeCertificates given) {
+        return !given.areBehind(chain)
+                && CertificateSigner.clusterId(chain.getFirst()).equals(members.clusterId());
+    }
+
+    private static List<X509Certificate> shown(Node node) {
         try {
-            List<X509Certificate> shown = TlsProbe.certificates(node.host(), node.port());
-            if (shown.isEmpty()) return null;
-            X509Certificate own = shown.getFirst();
-            boolean isFromBefore = !own.equals(expected.get(node.id()))
-                    && CertificateSigner.clusterId(own).equals(authority.clusterId());
-            return isFromBefore ? null : own;
+            return TlsProbe.certificates(node.host(), node.port());
         } catch (IOException e) {
-            return null;
+            return List.of();
         }
     }
 

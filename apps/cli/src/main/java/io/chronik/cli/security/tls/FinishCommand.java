@@ -52,12 +52,11 @@ public final class FinishCommand extends AdministratorCommand {
 
     /// Returns the resulting value of `chronik.security`.
     private String finish(ClusterTlsSetup setup, StepLog steps) {
-        CertificateAuthority authority =
-                setup.authority().orElseThrow(() -> new Failure("no CA found; run `chronik security init` first"));
+        if (setup.authority().isEmpty()) throw new Failure("no CA found; run `chronik security init` first");
         String before = setup.mode();
         if (before.equals(SecurityMode.OFF))
             throw new Failure("chronik.security is off; run `chronik security init` first");
-        setup.awaitServed(authority);
+        setup.awaitServed();
         if (dryRun) {
             steps.report("security", "ready to require TLS; currently " + before);
             return before;

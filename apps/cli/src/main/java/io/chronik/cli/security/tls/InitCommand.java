@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  chronik security init",
+            "  chronik security init --auto-renew",
             "  chronik security init --directory ~/shop --name kafka.shop.example",
         })
 public final class InitCommand extends AdministratorCommand {
@@ -28,6 +29,9 @@ public final class InitCommand extends AdministratorCommand {
 
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
+
+    @Mixin
+    private final AutoRenewOption autoRenew = new AutoRenewOption();
 
     @Option(
             names = "--name",
@@ -46,9 +50,8 @@ public final class InitCommand extends AdministratorCommand {
     @Override
     protected void checkUsage() {
         CertificateHosts.check(hosts, spec.commandLine());
-        if (!administrator.matches("[\\w.@-]{1,64}"))
-            throw usage(
-                    "--admin " + administrator + " is not a valid user name; use 1 to 64 letters, digits and . _ - @");
+        AdminAccount.checkName(administrator, spec.commandLine());
+        autoRenew.check(spec.commandLine());
         directory.logIn(connection);
     }
 
@@ -64,9 +67,10 @@ public final class InitCommand extends AdministratorCommand {
     }
 
     private Result secure(Admin admin, ClusterTlsSetup setup, SecurityDirectory files, StepLog steps, Instant now) {
+        if (autoRenew.choice().orElse(false)) setup.checkCanRenewItself();
         CertificateAuthority authority = setup.authorityOrNew();
         setup.trust(authority);
-        setup.certify(authority, hosts, directory.life(), false);
+        setup.certify(authority, new ClusterTlsSetup.Terms(hosts, directory.life(), autoRenew.choice(), false));
         AdminAccount account = new AdminAccount(administrator, files, steps);
         account.certify(authority, now, directory.life(), false);
         account.makeSuperUser(admin, setup.settings());
@@ -82,7 +86,7 @@ public final class InitCommand extends AdministratorCommand {
                         + (mode.equals(SecurityMode.OPTIONAL)
                                 ? ": TLS is enabled, and plaintext clients can still connect"
                                 : ""));
-        setup.awaitServed(authority);
+        setup.awaitServed();
         ClientSettings settings = account.open(setup.bootstrap());
         return new Result(files.toString(), mode, steps.done(), settings);
     }

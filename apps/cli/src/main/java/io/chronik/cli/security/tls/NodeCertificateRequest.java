@@ -1,28 +1,40 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.protocol.Failure;
+import io.chronik.tls.renewal.NodeIssuer;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.pkcs.Attribute;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
+import org.jspecify.annotations.Nullable;
 
 /// A node's certificate signing request (PKCS #10).
 ///
 /// @param hosts the host names and IP addresses at which the node says that it can be reached
-record NodeCertificateRequest(PublicKey key, List<String> hosts) {
+/// @param issuerKey the key with which the node could renew its certificate; null from earlier releases
+record NodeCertificateRequest(
+        PublicKey key, List<String> hosts, @Nullable PublicKey issuerKey) {
     NodeCertificateRequest {
         hosts = List.copyOf(hosts);
+    }
+
+    NodeCertificateRequest(PublicKey key, List<String> hosts) {
+        this(key, hosts, null);
     }
 
     /// The URI that identifies a node in its certificate.
@@ -46,7 +58,7 @@ record NodeCertificateRequest(PublicKey key, List<String> hosts) {
                 if (name.getTagNo() == GeneralName.iPAddress)
                     hosts.add(CertificateHosts.address(
                             ASN1OctetString.getInstance(name.getName()).getOctets()));
-            return new NodeCertificateRequest(key, hosts);
+            return new NodeCertificateRequest(key, hosts, issuerKey(request));
         } catch (IOException
                 | GeneralSecurityException
                 | OperatorCreationException
@@ -55,6 +67,13 @@ record NodeCertificateRequest(PublicKey key, List<String> hosts) {
             if (e instanceof Failure failure) throw failure;
             throw new Failure(what + " cannot be read", e);
         }
+    }
+
+    private static @Nullable PublicKey issuerKey(PKCS10CertificationRequest request) throws IOException {
+        Attribute[] offered = request.getAttributes(new ASN1ObjectIdentifier(NodeIssuer.KEY_ATTRIBUTE));
+        if (offered.length == 0) return null;
+        return new JcaPEMKeyConverter()
+                .getPublicKey(SubjectPublicKeyInfo.getInstance(offered[0].getAttributeValues()[0]));
     }
 
     private static List<GeneralName> names(PKCS10CertificationRequest request) {

@@ -14,9 +14,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The directory with the CA and the administrator's credentials. It has mode 700, and its files have mode 600.
 /// Files are replaced atomically, so an interrupted command can be run again.
@@ -91,6 +95,25 @@ final class SecurityDirectory {
     Optional<CertificateAuthority> authority() {
         return read(AUTHORITY)
                 .map(text -> CertificateAuthority.read(text, file(AUTHORITY).toString()));
+    }
+
+    void checkNotExpired(CertificateAuthority authority, Instant now) {
+        if (authority.hasExpired(now))
+            throw new Failure("the CA in " + directory + " has expired; replace it with `chronik security renew --ca`");
+    }
+
+    /// Gives the directory and its files to the owner of `other`, for a command that another user runs, such as
+    /// root.
+    void giveToOwnerOf(Path other) {
+        try (Stream<Path> all = Files.walk(directory, 1)) {
+            UserPrincipal owner = Files.getOwner(other);
+            for (Path each : all.toList()) {
+                var file = Files.getFileAttributeView(each, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+                if (!file.getOwner().equals(owner)) file.setOwner(owner);
+            }
+        } catch (IOException e) {
+            throw new Failure("cannot give " + directory + " to the owner of " + other + ": " + e, e);
+        }
     }
 
     /// Writes the trusted certificates first, so that they always include the CA that signs.

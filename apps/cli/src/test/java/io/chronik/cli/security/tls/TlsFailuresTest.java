@@ -118,6 +118,32 @@ class TlsFailuresTest {
     }
 
     @Test
+    void aRenewalStillVerifiesTheCaAndTheHostOfAnExpiredCertificate() throws Exception {
+        Instant before = now.minus(Duration.ofDays(20));
+        try (Server server = new Server(CertificateHosts.all(), before, false)) {
+            assertThat(complaintOfRenewal(server, CertificateAuthority.make("c", now)))
+                    .contains("is not signed by a CA that this client trusts");
+        }
+        try (Server server = new Server(List.of("other.example"), before, false)) {
+            assertThat(complaintOfRenewal(server, authority)).contains("does not match the host name");
+        }
+        try (Server server = new Server(CertificateHosts.all(), now.plus(LIFE), false)) {
+            assertThat(complaintOfRenewal(server, authority)).contains("is not valid yet");
+        }
+    }
+
+    private String complaintOfRenewal(Server server, CertificateAuthority own) throws IOException {
+        SecurityDirectory files = SecurityDirectory.in(Files.createTempDirectory(directory, "security"));
+        files.save(own);
+        StringWriter text = new StringWriter();
+        Chronik.commandLine("security")
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute("security", "renew", "-b", server.address(), "-d", files.toString());
+        return text.toString();
+    }
+
+    @Test
     void aRejectedClientCertificateIsExplained() throws Exception {
         Path foreign = Files.writeString(
                 directory.resolve("foreign.pem"),

@@ -41,7 +41,9 @@ public record DynamicConfigValidator(KafkaConfigCatalog catalog, NodeConfig node
     }
 
     private Optional<ApiError> ofNode(ClusterImage image, String name, List<ConfigChange> changes) {
-        if (!name.isEmpty() && !name.equals(String.valueOf(node.nodeId()))) return Optional.of(otherNode(name));
+        boolean isOther = !name.isEmpty() && !name.equals(String.valueOf(node.nodeId()));
+        if (isOther && !SecurityModeValidator.isNewCertificate(image, name, changes))
+            return Optional.of(otherNode(name));
         List<String> fixed = new ArrayList<>();
         List<String> onlyForOne = new ArrayList<>();
         for (ConfigChange change : changes) {

@@ -15,6 +15,15 @@ final class SecurityModeValidator {
 
     private SecurityModeValidator() {}
 
+    /// Whether `changes` only give the registered node `name` a certificate. Any node accepts that, because a node
+    /// whose certificate has expired cannot forward it to the controller.
+    static boolean isNewCertificate(ClusterImage image, String name, List<ConfigChange> changes) {
+        return changes.size() == 1
+                && changes.getFirst().name().equals(CERTIFICATE)
+                && changes.getFirst().operation() == AlterConfigOp.OpType.SET
+                && image.nodes().keySet().stream().map(String::valueOf).anyMatch(name::equals);
+    }
+
     /// Why `change`, whose value is valid, cannot be applied to the node `name`, or to all nodes if `name` is
     /// empty.
     static Optional<String> problem(ClusterImage image, String name, ConfigChange change) {
