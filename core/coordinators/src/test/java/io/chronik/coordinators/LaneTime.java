@@ -1,19 +1,22 @@
 package io.chronik.coordinators;
 
 import io.chronik.base.Lane;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.apache.kafka.server.util.timer.TimerTaskEntry;
 
-/// The clock and the timer of a lane.
+/// The timer of a lane, with a wall clock.
 final class LaneTime implements Time, Timer {
     private final Lane lane;
+    private final LongSupplier wallMs;
     private int waiting;
     private boolean closed;
 
-    LaneTime(Lane lane) {
+    LaneTime(Lane lane, LongSupplier wallMs) {
         this.lane = lane;
+        this.wallMs = wallMs;
     }
 
     @Override
@@ -39,7 +42,7 @@ final class LaneTime implements Time, Timer {
 
     @Override
     public long milliseconds() {
-        return lane.nowMs();
+        return wallMs.getAsLong();
     }
 
     @Override

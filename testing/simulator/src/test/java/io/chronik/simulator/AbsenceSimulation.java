@@ -4,10 +4,9 @@ import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// Runs the [Simulation], with its groups, transactions and faults, for months of a [Calendar]. The producers stay away
-/// for days, and so does one node after the other. All its invariants hold, and one more:
+/// Runs the [Simulation], with its groups, transactions and faults, for months of a [Calendar]. Producers and groups
+/// stay away for days, and so does one node after the other. All its invariants hold, and one more:
 ///
 /// - K3: a replica that stays away keeps no tombstone on the others for more than a week after its compaction.
 public final class AbsenceSimulation {
@@ -19,17 +18,16 @@ public final class AbsenceSimulation {
     private final long seed;
     private final SeededRandom chance;
     private final Calendar calendar;
-    private @Nullable SimulatedNode absent;
-    private long leftMs;
-    private long longestAbsenceMs;
+    private final Absences absences;
 
-    record Result(long days, long longestAbsenceDays) {}
+    record Result(long days, long longestAbsenceDays, boolean hasExpiredOffsets, boolean wasVolumeAwaited) {}
 
     private AbsenceSimulation(long seed) {
         this.seed = seed;
         cluster = new Cluster(seed, Cluster.Kind.AGING);
         chance = new SeededRandom(seed, "absences");
         calendar = new Calendar(cluster, new SeededRandom(seed, "calendar"));
+        absences = new Absences(cluster, chance);
     }
 
     /// Throws if an invariant is violated.
@@ -48,11 +46,15 @@ public final class AbsenceSimulation {
         work();
         cluster.time().afterMs(Simulation.FAULTS_MS, () -> {
             calendar.setAway(false);
-            endAbsence();
+            absences.end();
         });
         var _ = Simulation.run(cluster, seed);
         checkErasure();
-        return new Result(cluster.wallMs() / Calendar.DAY_MS, longestAbsenceMs / Calendar.DAY_MS);
+        return new Result(
+                cluster.wallMs() / Calendar.DAY_MS,
+                absences.longestMs() / Calendar.DAY_MS,
+                cluster.groups().hasExpiredOffsets(),
+                absences.wasVolumeAwaited());
     }
 
     private void later(long ms, Runnable event) {
@@ -62,7 +64,7 @@ public final class AbsenceSimulation {
     private void work() {
         calendar.setAway(false);
         long workMs = chance.between(50, 180);
-        if (cluster.wallMs() > Calendar.DAY_MS) later(chance.between(0, workMs), this::beginAbsence);
+        if (cluster.wallMs() > Calendar.DAY_MS) later(chance.between(0, workMs), absences::begin);
         later(workMs, () -> {
             calendar.setAway(true);
             awaitProducers(PATIENCE_STEPS);
@@ -71,13 +73,13 @@ public final class AbsenceSimulation {
 
     /// They may be waiting for the absent node.
     private void awaitProducers(int stepsLeft) {
-        if (stepsLeft == 0) endAbsence();
+        if (stepsLeft == 0) absences.end();
         if (calendar.mayAge()) rest((int) chance.between(4, 12));
         else later(Calendar.STEP_MS, () -> awaitProducers(stepsLeft - 1));
     }
 
     private void rest(int steps) {
-        if (chance.percent(2)) endAbsence();
+        if (chance.percent(2)) absences.end();
         if (steps == 0) work();
         else
             later(Calendar.STEP_MS, () -> {
@@ -86,40 +88,18 @@ public final class AbsenceSimulation {
             });
     }
 
-    private void beginAbsence() {
-        if (absent != null) return;
-        SimulatedNode node = chance.pick(cluster.nodes());
-        absent = node;
-        leftMs = cluster.wallMs();
-        node.setAway(true);
-        if (!node.isUp()) return;
-        switch (chance.below(3)) {
-            case 0 -> node.kill();
-            case 1 -> node.powerCut();
-            default -> node.stopCleanly(node::start);
-        }
-    }
-
-    private void endAbsence() {
-        if (absent == null) return;
-        longestAbsenceMs = Math.max(longestAbsenceMs, cluster.wallMs() - leftMs);
-        absent.setAway(false);
-        absent.start();
-        absent = null;
-    }
-
     /// Without faults or clients, a last node goes away and returns.
     private void checkErasure() {
         calendar.setAway(true);
         long beganMs = cluster.wallMs();
-        beginAbsence();
+        absences.begin();
         runFor(3 * SimulatedNode.SESSION_MS);
         for (int day = 0; day < WEEK_AND_MORE_DAYS; day++) {
             calendar.step(Calendar.DAY_MS);
             runFor(3 * Calendar.STEP_MS);
         }
         cluster.oracle().checkErased(beganMs + Calendar.DAY_MS);
-        endAbsence();
+        absences.end();
         long deadlineMs = cluster.time().nowMs() + RETURN_MS;
         Optional<String> incomplete;
         do {

@@ -24,5 +24,18 @@ class AbsenceSimulationTest {
 
         assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");
         assertThat(results).anyMatch(result -> result.days() > 120 && result.longestAbsenceDays() > 30);
+        assertThat(results).anyMatch(AbsenceSimulation.Result::hasExpiredOffsets);
+        assertThat(results).anyMatch(AbsenceSimulation.Result::wasVolumeAwaited);
+    }
+
+    @Test
+    void queuesTiersAndTheTrashKeepTheirPromisesWhileANodeIsAwayBeyondRetention() {
+        List<CombinedSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(seed -> CombinedSimulation.runWithAbsence(BadMachine.mixed(FIRST, seed)))
+                .toList();
+
+        assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");
+        assertThat(results).anyMatch(result -> result.expiredCount() > 0 && result.finishedCount() > 20);
     }
 }

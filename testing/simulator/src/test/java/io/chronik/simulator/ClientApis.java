@@ -3,6 +3,8 @@ package io.chronik.simulator;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.CoordinatorThreads;
+import io.chronik.coordinators.LaneThreads;
 import io.chronik.groups.GroupsFeature;
 import io.chronik.groups.api.GroupApis;
 import io.chronik.groups.coordinator.GroupSettings;
@@ -11,7 +13,6 @@ import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
-import io.chronik.partitions.TopicSettingsSource;
 import io.chronik.partitions.api.AdvertisedAddress;
 import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
@@ -34,19 +35,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The group and transaction request handlers of one simulated process, wired as in a real node.
 public final class ClientApis {
-    private static final GroupSettings GROUPS = GroupSettings.of(Map.of("offsets.commit.timeout.ms", "400"));
-    private static final TransactionSettings TRANSACTIONS = TransactionSettings.of(Map.of());
+    private static final Settings USUAL = Settings.of(Map.of("offsets.commit.timeout.ms", "400"));
+    /// State lasts as long as by default, but the timers that look for it do not follow the [Calendar].
+    private static final Settings AGING = Settings.of(Map.of(
+            "offsets.commit.timeout.ms",
+            "400",
+            "offsets.retention.check.interval.ms",
+            "70",
+            "transaction.remove.expired.transaction.cleanup.interval.ms",
+            "70"));
 
     private final Map<ApiKeys, ApiHandler> ofClients;
     private final Map<ApiKeys, ApiHandler> ofNodes;
     private final Runnable close;
     private boolean open = true;
+
+    private record Settings(GroupSettings groups, TransactionSettings transactions) {
+        static Settings of(Map<String, String> properties) {
+            return new Settings(GroupSettings.of(properties), TransactionSettings.of(properties));
+        }
+    }
 
     /// What a simulation adds to each process.
     public interface Extra {
@@ -84,8 +99,8 @@ public final class ClientApis {
             SimulatedNode.RunningNode node,
             MetadataService metadata,
             PartitionRegistry registry,
-            TopicSettingsSource topics,
-            Extra extra) {
+            Cluster cluster) {
+        Settings settings = cluster.ages() ? AGING : USUAL;
         SimulatedProcess process = node.process();
         PeerNetwork peers = node.peers();
         AdvertisedAddress addresses = (id, _) -> Optional.of(new AdvertisedAddress.Endpoint("node-" + id, 9092));
@@ -94,16 +109,18 @@ public final class ClientApis {
                 nodeId,
                 metadata,
                 verifier -> new WaitingLog(
-                        process, new ReplicaCoordinatorLog(metadata, registry, topics, workers, verifier)),
+                        process, new ReplicaCoordinatorLog(metadata, registry, cluster.topics(), workers, verifier)),
                 registry::addLeadershipListener,
                 process.quietLane());
         CoordinatorLog log = coordinators.log();
+        Supplier<CoordinatorThreads> threads =
+                () -> LaneThreads.of(process::quietLane, process.slowLane(), cluster::wallMs);
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         GroupsFeature.register(
                 apis,
                 coordinators,
                 new Lazy<>(() -> new GroupApis(
-                        LaneGroups.on(nodeId, GROUPS, log, process::quietLane, process.slowLane()),
+                        LaneGroups.on(nodeId, settings.groups, log, process::quietLane, threads.get()),
                         new GroupTimelines(),
                         coordinators,
                         metadata)));
@@ -120,10 +137,16 @@ public final class ClientApis {
                                 _ -> process.quietLane(),
                                 TransactionMeter.NONE),
                         (ids, markers, version) -> LaneTransactions.on(
-                                TRANSACTIONS, log, ids, markers, version, process::quietLane, process.slowLane()))));
+                                settings.transactions,
+                                log,
+                                ids,
+                                markers,
+                                version,
+                                process::quietLane,
+                                threads.get()))));
         LeaderHints leaders = new LeaderHints(metadata::image, addresses);
-        Map<ApiKeys, ApiHandler> ofExtra = extra.install(
-                new Context(nodeId, node, process, metadata, registry, peers, apis, coordinators, leaders));
+        Map<ApiKeys, ApiHandler> ofExtra = cluster.extraApis()
+                .install(new Context(nodeId, node, process, metadata, registry, peers, apis, coordinators, leaders));
         ApiRegistry.Handlers handlers = apis.freeze();
         Map<ApiKeys, ApiHandler> ofClients = new TreeMap<>(handlers.forClients());
         ofClients.put(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(addresses));

@@ -126,7 +126,7 @@ public final class Cluster {
             topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
         if (isFinalized)
             topics.bootstrap()
-                    .addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE));
+                    .addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES));
         if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());

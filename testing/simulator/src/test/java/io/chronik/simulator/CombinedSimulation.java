@@ -43,12 +43,27 @@ public final class CombinedSimulation {
 
     /// Throws if an invariant is violated.
     static Result run(long seed) {
+        return run(new CombinedSimulation(seed), "combined");
+    }
+
+    /// The same with a node that stays away for longer than retention, local retention and the collector wait.
+    static Result runWithAbsence(long seed) {
         CombinedSimulation simulation = new CombinedSimulation(seed);
+        SeededRandom chance = new SeededRandom(seed, "absences");
+        Absences absences = new Absences(simulation.cluster, chance);
+        simulation.cluster.time().afterMs(chance.between(100, 500), absences::begin);
+        simulation.cluster.time().afterMs(chance.between(FAULTS_MS - 600, FAULTS_MS), absences::end);
+        return run(simulation, "combined absence");
+    }
+
+    private static Result run(CombinedSimulation simulation, String name) {
         try {
             return simulation.run();
         } catch (RuntimeException | Error e) {
             throw new AssertionError(
-                    "combined seed " + seed + " at " + simulation.cluster.time().nowUs() + " us: " + e, e);
+                    name + " seed " + simulation.seed + " at "
+                            + simulation.cluster.time().nowUs() + " us: " + e,
+                    e);
         }
     }
 

@@ -119,7 +119,8 @@ final class Nemesis {
     private boolean isOutOfSync(int node) {
         ClusterImage image = cluster.image();
         boolean mayJoin = image.node(node).filter(known -> !known.fenced()).isPresent();
-        if (mayJoin || !cluster.quorum().isIdle()) return false;
+        boolean isAwaited = image.formerDirectories().values().stream().anyMatch(former -> former.nodeId() == node);
+        if (mayJoin || isAwaited || !cluster.quorum().isIdle()) return false;
         for (int index = 0; index < cluster.topics().count(); index++) {
             List<Integer> isr = cluster.topics().partition(image, index).candidates();
             if (isr.contains(node) && !isSafeInTrash(index, isr, node)) return false;

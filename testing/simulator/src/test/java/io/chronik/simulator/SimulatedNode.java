@@ -203,6 +203,22 @@ public final class SimulatedNode {
         lostDisk = true;
     }
 
+    /// While it is down: it comes back without its volume. The result mounts that again, also while it is down.
+    Runnable unmount() {
+        SimulatedDisk volume = disk;
+        Uuid volumeId = directoryId;
+        int entries = storedEntries;
+        boolean hadLostDisk = lostDisk;
+        loseDisk();
+        return () -> {
+            cluster.trace("node %d has its volume again", id);
+            disk = volume;
+            directoryId = volumeId;
+            storedEntries = entries;
+            lostDisk = hadLostDisk;
+        };
+    }
+
     /// While it is down: it gets the disk of `other`, whose `node.properties` names `quorum`.
     void takeOver(SimulatedNode other, QuorumId quorum) {
         disk = other.disk;
@@ -338,11 +354,10 @@ public final class SimulatedNode {
                     this,
                     maxLagMs,
                     MemoryPool::unlimited);
-            this.clientApis = cluster.topics().hasCoordinators()
-                            || !cluster.extraApis().equals(ClientApis.Extra.NONE)
-                    ? ClientApis.of(
-                            id, this, member.metadata(registry), registry, cluster.topics(), cluster.extraApis())
-                    : ClientApis.none();
+            this.clientApis =
+                    cluster.topics().hasCoordinators() || !cluster.extraApis().equals(ClientApis.Extra.NONE)
+                            ? ClientApis.of(id, this, member.metadata(registry), registry, cluster)
+                            : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
             handlers.merge(
                     ApiKeys.DESCRIBE_CLUSTER,

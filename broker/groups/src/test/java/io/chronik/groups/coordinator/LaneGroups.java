@@ -4,9 +4,9 @@ import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
-import io.chronik.coordinators.LaneThreads;
 import io.chronik.coordinators.ShardPorts;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,10 +30,11 @@ import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorRuntimeMetrics
 public final class LaneGroups {
     private LaneGroups() {}
 
-    /// `lanes` makes a lane; all of them, and `loads`, have one clock. An append to `log` may not wait for one of
+    /// `lanes` makes a lane; all of them, and `threads`, have one clock. An append to `log` may not wait for one of
     /// these.
-    public static Groups on(int nodeId, GroupSettings settings, CoordinatorLog log, Supplier<Lane> lanes, Lane loads) {
-        return new Groups(settings, log, LaneThreads.of(lanes, loads), ports -> shards(ports, nodeId, settings, lanes));
+    public static Groups on(
+            int nodeId, GroupSettings settings, CoordinatorLog log, Supplier<Lane> lanes, CoordinatorThreads threads) {
+        return new Groups(settings, log, threads, ports -> shards(ports, nodeId, settings, lanes));
     }
 
     private static GroupShards shards(ShardPorts ports, int nodeId, GroupSettings settings, Supplier<Lane> lanes) {

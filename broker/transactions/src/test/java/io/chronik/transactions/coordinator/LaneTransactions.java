@@ -4,9 +4,9 @@ import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
-import io.chronik.coordinators.LaneThreads;
 import io.chronik.coordinators.RuntimeThreads;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class LaneTransactions {
     private LaneTransactions() {}
 
-    /// `lanes` makes a lane; all of them, and `loads`, have one clock. An append to `log` may not wait for one of
+    /// `lanes` makes a lane; all of them, and `threads`, have one clock. An append to `log` may not wait for one of
     /// these.
     public static Transactions on(
             TransactionSettings settings,
@@ -24,13 +24,13 @@ public final class LaneTransactions {
             MarkerWriter markers,
             IntSupplier version,
             Supplier<Lane> lanes,
-            Lane loads) {
+            CoordinatorThreads threads) {
         return new Transactions(
                 settings,
                 log,
                 new TransactionShards.Services(
                         ids, markers, version, TransactionMeter.NONE, MemoryPool.unlimited(MemoryKind.TRANSACTIONS)),
-                LaneThreads.of(lanes, loads),
+                threads,
                 _ -> new RuntimeThreads(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
     }
 }

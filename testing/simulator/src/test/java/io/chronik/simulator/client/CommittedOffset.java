@@ -4,14 +4,19 @@ import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Checks a group's committed offset for one partition against what clients have sent and been told.
 ///
 /// - G1: OffsetFetch never returns less than what was acknowledged or returned before the request. As in Kafka, a
-///   coordinator that does not know it was replaced may return less, so its responses are ignored.
+///   coordinator that does not know it was replaced may return less, so its responses are ignored. An offset that
+///   is a week old may have expired.
 /// - G2: every returned offset was sent in a commit. A transactional one is returned only after its producer has
 ///   requested the end of the transaction.
 ///
@@ -19,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// that it committed.
 public final class CommittedOffset {
     static final long NONE = -1;
+
+    private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(7);
 
     /// One request to commit. It may take effect late: until it is answered, or can't be any more.
     static final class Attempt {
@@ -43,6 +50,9 @@ public final class CommittedOffset {
     }
 
     private final String group;
+    private final LongSupplier wallMs;
+    /// By offset, when its client came up with it.
+    private final Map<Long, Long> chosenMs = new HashMap<>();
     private final TreeSet<Long> sent = new TreeSet<>();
     private List<Attempt> open = new ArrayList<>();
     private long known = NONE;
@@ -50,8 +60,20 @@ public final class CommittedOffset {
     /// By transactions.
     private long decided = NONE;
 
-    CommittedOffset(String group) {
+    private boolean hasExpired;
+
+    CommittedOffset(String group, LongSupplier wallMs) {
         this.group = group;
+        this.wallMs = wallMs;
+    }
+
+    long onChosen(long offset) {
+        chosenMs.put(offset, wallMs.getAsLong());
+        return offset;
+    }
+
+    boolean hasExpired() {
+        return hasExpired;
     }
 
     String group() {
@@ -102,6 +124,10 @@ public final class CommittedOffset {
 
     /// Checks what is shown to who asked when `atLeast` was known. Returns what nobody may show less than from then on.
     long onShown(long shown, long atLeast, int node) {
+        if (shown == NONE && chosenMs.getOrDefault(atLeast, Long.MAX_VALUE) <= wallMs.getAsLong() - RETENTION_MS) {
+            hasExpired = true;
+            return NONE;
+        }
         Oracle.check(
                 shown >= atLeast, "G1: node %d shows %d of %s, where %d is committed", node, shown, group, atLeast);
         Oracle.check(

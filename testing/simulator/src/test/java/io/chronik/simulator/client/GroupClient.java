@@ -105,7 +105,8 @@ public final class GroupClient {
 
     private void tick() {
         if (stopped && acknowledged) return;
-        if (!busy) ask();
+        boolean isAway = commits && acknowledged && cluster.workload().isAway();
+        if (!busy && !isAway) ask();
         // A new coordinator is asked soon.
         long atMostMs = coordinator == NOBODY ? 5 : pauseMs * 2L;
         cluster.time().afterUs(chance.between(500, atMostMs * 1_000), this::tick);
@@ -154,7 +155,7 @@ public final class GroupClient {
     // ---- What it asks for ----
 
     private void commit() {
-        if (acknowledged) offset += chance.between(1, 9);
+        if (acknowledged) offset = committed.onChosen(offset + chance.between(1, 9));
         acknowledged = false;
         long committing = offset;
         CommittedOffset.Attempt attempt = committed.onSent(committing, requests);

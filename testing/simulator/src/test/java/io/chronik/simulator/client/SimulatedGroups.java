@@ -45,7 +45,7 @@ public final class SimulatedGroups {
     public void addPlain(SeededRandom chance) {
         int count = (int) chance.between(1, 3);
         for (int i = 0; i < count; i++) {
-            CommittedOffset committed = new CommittedOffset("group-" + i);
+            CommittedOffset committed = new CommittedOffset("group-" + i, cluster::wallMs);
             offsets.add(committed);
             add(committed, true);
             add(committed, false);
@@ -76,6 +76,11 @@ public final class SimulatedGroups {
         for (GroupClient client : clients) {
             Oracle.check(client.hasAnswers(), "%s has no answer although there are no faults any more", client);
         }
+    }
+
+    /// Whether a coordinator has been seen to forget the offset of a group that was away.
+    public boolean hasExpiredOffsets() {
+        return offsets.stream().anyMatch(CommittedOffset::hasExpired);
     }
 
     /// Commits that are acknowledged.

@@ -26,7 +26,7 @@ public final class TransactionalId {
         this.id = "transactional-" + index;
         this.cluster = cluster;
         this.chance = chance;
-        this.committed = new CommittedOffset("group-of-" + id);
+        this.committed = new CommittedOffset("group-of-" + id, cluster::wallMs);
         this.pauseMs = (int) chance.between(1, 60);
         this.latest = next();
     }
@@ -56,7 +56,7 @@ public final class TransactionalId {
     }
 
     long nextOffset() {
-        return ++offset;
+        return committed.onChosen(++offset);
     }
 
     int pauseMs() {
