@@ -44,7 +44,9 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// replicas lack. Also cuts and merged objects in backups, more notations of due times, what links
     /// remember, and the topics that await their groups.
     public static final short FAULT_TOLERANCE = 8;
-    /// Compaction that waits for all replicas. An older node would remove tombstones and markers that they need.
+
+    /// The former data directories of nodes, and certificates that nodes renew. An older node would present a
+    /// node's issuer as part of its chain.
     public static final short LONG_ABSENCES = 9;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -116,7 +118,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case TIERS -> "tiered storage and backup to an object store";
                     case FAULT_TOLERANCE ->
                         "eligible leader replicas, consistent backup points, and encrypted link credentials";
-                    case LONG_ABSENCES -> "compaction that waits for all replicas";
+                    case LONG_ABSENCES -> "data directories that return, and certificates that nodes renew";
                     default -> null;
                 });
     }
