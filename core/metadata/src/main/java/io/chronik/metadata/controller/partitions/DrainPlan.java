@@ -14,10 +14,12 @@ import java.util.Optional;
 public final class DrainPlan {
     private final ClusterImage image;
     private final ReplicaTargets targets;
+    private final Racks racks;
 
     private DrainPlan(ClusterImage image) {
         this.image = image;
         this.targets = new ReplicaTargets(image);
+        this.racks = new Racks(image);
     }
 
     /// The reassignments to start now, so that at most `maxMoves` partitions move off `nodeId` at a time.
@@ -65,13 +67,24 @@ public final class DrainPlan {
         return moves;
     }
 
+    /// Whether the move would cost a rack only because a node is down. While the replica works, waiting costs nothing.
+    private boolean awaitsRack(PartitionImage state, int from, int to) {
+        return state.isr().contains(from)
+                && racks.gain(state.replicas(), from, to) < 0
+                && image.nodes().values().stream()
+                        .filter(node -> !node.draining() && !state.replicas().contains(node.id()))
+                        .anyMatch(node -> racks.gain(state.replicas(), from, node.id()) >= 0);
+    }
+
     private Optional<PartitionImage> move(PartitionImage state, int from) {
         List<Integer> kept = Reassignments.without(state.replicas(), List.of(from));
-        return targets.next(kept, state.replicas()).flatMap(to -> {
-            List<Integer> replicas = state.replicas().stream()
-                    .map(replica -> replica == from ? to : replica)
-                    .toList();
-            return AlterReassignments.begin(image, state, replicas);
-        });
+        return targets.next(kept, state.replicas())
+                .filter(to -> !awaitsRack(state, from, to))
+                .flatMap(to -> {
+                    List<Integer> replicas = state.replicas().stream()
+                            .map(replica -> replica == from ? to : replica)
+                            .toList();
+                    return AlterReassignments.begin(image, state, replicas);
+                });
     }
 }

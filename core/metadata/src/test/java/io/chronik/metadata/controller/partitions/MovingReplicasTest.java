@@ -57,6 +57,18 @@ class MovingReplicasTest {
     }
 
     @Test
+    void aDrainWaitsForTheOnlyNodeThatKeepsAPartitionInAsManyRacks() {
+        // Given: node 3 shares rack b with the replica that stays, and node 4 restarts.
+        ClusterImage image = topic(drained(1, image("a", "b", "b", "c")), "orders", 1, List.of(1, 2));
+        ClusterImage restarting =
+                image.apply(new Command.FenceNode(4, image.node(4).orElseThrow().epoch()));
+
+        // Then
+        assertThat(DrainPlan.next(restarting, 10)).isEmpty();
+        assertThat(DrainPlan.next(drained(4, restarting), 10)).hasSize(1);
+    }
+
+    @Test
     void whoHasNoOtherPlaceStays() {
         // Given
         ClusterImage image = topic(drained(1, image(null, null)), "orders", 1, List.of(1, 2));
