@@ -53,7 +53,7 @@ public final class LogCompaction {
         return Math.min(state.cleanEndOffset(), log.extent.end());
     }
 
-    /// Whether the topic's `cleanup.policy` includes `compact`.
+    /// Whether the topic's `cleanup.policy` includes `compact`. Any thread.
     public boolean isEnabled() {
         return log.settings().compaction().enabled();
     }

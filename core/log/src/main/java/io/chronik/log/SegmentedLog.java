@@ -75,7 +75,7 @@ final class SegmentedLog implements PartitionLog {
     private final LogTiering tiering;
     private final Consumer<PartitionLog> onClosed;
     private final Supplier<LogState> latest;
-    private LogSettings settings;
+    private volatile LogSettings settings;
     /// Whether the last batch may follow a gap, and whether [#confirmEnd] has succeeded since.
     private boolean endsAfterGap;
 

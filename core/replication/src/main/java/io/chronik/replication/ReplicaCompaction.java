@@ -22,6 +22,11 @@ public final class ReplicaCompaction {
         this.replica = replica;
     }
 
+    /// See [LogCompaction#isEnabled]. Any thread.
+    public boolean isEnabled() {
+        return replica.log.compaction().isEnabled();
+    }
+
     /// What the leader responds to a report. Any thread.
     public PurgeLimit limitForFollowers() {
         return forFollowers;
@@ -54,7 +59,7 @@ public final class ReplicaCompaction {
 
     /// A compaction sets the time at which tombstones expire.
     private boolean mayCompact() {
-        return !replica.isClosed() && replica.log.compaction().isEnabled() && !replica.wallClock.isInDoubt();
+        return !replica.isClosed() && isEnabled() && !replica.wallClock.isInDoubt();
     }
 
     private void updateLimit(long nowMs) {

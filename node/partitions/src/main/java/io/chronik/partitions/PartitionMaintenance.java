@@ -53,6 +53,9 @@ public final class PartitionMaintenance {
     /// discard the compaction, so that one which outlasts the check interval could never finish.
     private final Map<Partition, Boolean> compacting = new ConcurrentHashMap<>();
 
+    /// One more round follows the last compacted topic, to clear what its holds have reported.
+    private volatile boolean hadCompactedTopic;
+
     /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers, Holds holds) {
         this.holds = holds;
@@ -161,8 +164,18 @@ public final class PartitionMaintenance {
         onLane(partition, RETENTION_FAILED, () -> partition.deleteOldSegments(keptOffset));
     }
 
+    /// Whether [#compact] may have anything to do. Does not block.
+    public boolean hasCompactionWork() {
+        return hadCompactedTopic || !preparing.isEmpty() || hasCompactedTopic();
+    }
+
+    private boolean hasCompactedTopic() {
+        return partitions.stream().anyMatch(partition -> partition.compaction().isEnabled());
+    }
+
     /// Compacts the partitions that are due, one after the other.
     public void compact() {
+        hadCompactedTopic = hasCompactedTopic();
         preparing.keySet().retainAll(partitions);
         for (Partition partition : partitions) {
             var prepared = preparing.computeIfAbsent(partition, this::prepareCompaction);

@@ -86,6 +86,33 @@ class PartitionMaintenanceTest {
     }
 
     @Test
+    void compactionHasWorkOnlyWithACompactedTopicAndOneRoundAfterIt() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, LogSettings.defaults(), failures)) {
+            Partition partition = withExpiredRecords(node.registry);
+            PartitionMaintenance maintenance = node.registry.maintenance();
+            assertThat(maintenance.hasCompactionWork()).isFalse();
+
+            configure(partition, COMPACT_AND_DELETE);
+            assertThat(maintenance.hasCompactionWork()).isTrue();
+            maintenance.compact();
+
+            configure(partition, LogSettings.defaults());
+            assertThat(maintenance.hasCompactionWork()).isTrue();
+            await().until(() -> {
+                maintenance.compact();
+                return !maintenance.hasCompactionWork();
+            });
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    private static void configure(Partition partition, LogSettings settings) {
+        CompletableFuture.runAsync(() -> partition.configure(settings, 1), partition.lane()::execute)
+                .join();
+    }
+
+    @Test
     void noSourceReleasesTheRecordsOfATopicThatHasJustMovedToTheTrash() throws Exception {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {

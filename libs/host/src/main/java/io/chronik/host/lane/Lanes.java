@@ -14,6 +14,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,9 @@ import org.slf4j.LoggerFactory;
 /// and the cause, and the node stops.
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
+    private static final long PAUSE_CHECK_MS = 5_000;
+    /// A pause of 0 must not keep a CPU busy.
+    private static final long MIN_PAUSE_MS = 10;
 
     private final ExecutorService workers;
 
@@ -120,27 +125,39 @@ public final class Lanes implements AutoCloseable {
 
     /// Runs `task` repeatedly on the background thread, with `pauseMs` before each run. Tasks run one at a time.
     public void every(long pauseMs, Runnable task) {
-        repeat(background, pauseMs, task);
+        schedule(pauseMs, () -> background.execute(() -> runThen(task, () -> every(pauseMs, task))));
     }
 
-    /// The same for a task that can take minutes. Each run has a new thread.
-    public void everyOnOwnThread(String name, long pauseMs, Runnable task) {
-        ThreadFactory threads = named("chronik-" + name + "-");
-        repeat(run -> threads.newThread(run).start(), pauseMs, task);
+    /// The same for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.
+    /// A change of `pauseMs` applies within five seconds. Neither supplier may block.
+    public void everyOnOwnThread(String name, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable task) {
+        pause(new LongTask(named("chronik-" + name + "-"), pauseMs, hasWork, task), 0);
     }
 
-    private void repeat(Executor thread, long pauseMs, Runnable task) {
-        schedule(
-                pauseMs,
-                () -> thread.execute(() -> {
-                    if (guard.isDisabled()) return;
-                    try {
-                        guard.run(task);
-                    } catch (RuntimeException failure) {
-                        LOG.atError().setCause(failure).log("background task failed; will retry");
-                    }
-                    repeat(thread, pauseMs, task);
-                }));
+    private record LongTask(ThreadFactory threads, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable work) {}
+
+    private void pause(LongTask task, long pausedMs) {
+        long leftMs = task.pauseMs.getAsLong() - pausedMs;
+        if (leftMs > PAUSE_CHECK_MS) schedule(PAUSE_CHECK_MS, () -> pause(task, pausedMs + PAUSE_CHECK_MS));
+        else schedule(Math.max(MIN_PAUSE_MS, leftMs), () -> start(task));
+    }
+
+    private void start(LongTask task) {
+        if (!task.hasWork.getAsBoolean()) pause(task, 0);
+        else
+            task.threads
+                    .newThread(() -> runThen(task.work, () -> pause(task, 0)))
+                    .start();
+    }
+
+    private void runThen(Runnable task, Runnable repeat) {
+        if (guard.isDisabled()) return;
+        try {
+            guard.run(task);
+        } catch (RuntimeException failure) {
+            LOG.atError().setCause(failure).log("background task failed; will retry");
+        }
+        repeat.run();
     }
 
     void onEventFailed(String lane, Throwable failure) {

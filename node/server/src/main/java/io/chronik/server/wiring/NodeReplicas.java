@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.api.Lifecycle;
+import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
@@ -12,6 +13,7 @@ import io.chronik.partitions.replica.ReplicaFetchSettings;
 import io.chronik.partitions.replica.ReplicaFetchers;
 import io.chronik.partitions.replica.ReplicationMeter;
 import io.chronik.partitions.replica.ReplicationThrottles;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The partition replicas of a node, and the fetchers that replicate records from other nodes.
@@ -20,11 +22,11 @@ record NodeReplicas(
         NodeTopicSettings settings,
         ReplicationThrottles throttles,
         LateTransactions late,
-        Repairs repairs) {
+        Repairs repairs,
+        LongSupplier compactionPauseMs) {
     private static final int REPAIR_TIMEOUT_MS = 3_000;
     private static final long HIGH_WATERMARKS_MS = 5_000;
     private static final long LOST_REPLICAS_MS = 2_000;
-    private static final long COMPACTION_CHECK_MS = 15_000;
     private static final long LATE_TRANSACTIONS_MS = 30_000;
     private static final long PRUNED_SEGMENTS_MS = 5_000;
     private static final long IDLE_PRODUCERS_MS = 30_000;
@@ -79,7 +81,12 @@ record NodeReplicas(
                 REPAIR_TIMEOUT_MS));
         int longestMs = config.settings().number("transaction.max.timeout.ms");
         return new NodeReplicas(
-                registry, settings, throttles, new LateTransactions(longestMs, resources.clock()), repairs);
+                registry,
+                settings,
+                throttles,
+                new LateTransactions(longestMs, resources.clock()),
+                repairs,
+                new DynamicLong("log.cleaner.backoff.ms", image, config));
     }
 
     /// Starts the periodic tasks, such as retention, compaction and ISR checks.
@@ -92,7 +99,7 @@ record NodeReplicas(
         lanes.every(HIGH_WATERMARKS_MS, maintenance::writeHighWatermarks);
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
         lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
-        lanes.everyOnOwnThread("compaction", COMPACTION_CHECK_MS, maintenance::compact);
+        lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
         lanes.every(
