@@ -24,9 +24,10 @@ public final class LogRetention {
     }
 
     /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
-    /// `toOffset`, wherever the segments end. `lags` if the partition has more records than this log. Blocks.
-    public long expiredEndOffset(long fromOffset, long toOffset, boolean lags, long nowMs) {
-        return new ExpiredRecords(log.view().from(fromOffset), log.settings(), lags, nowMs).endOffset(toOffset);
+    /// `toOffset`, wherever the segments end. Another replica has `keptElsewhereBytes` behind them. Blocks.
+    public long expiredEndOffset(long fromOffset, long toOffset, long keptElsewhereBytes, long nowMs) {
+        return new ExpiredRecords(log.view().from(fromOffset), log.settings(), keptElsewhereBytes, nowMs)
+                .endOffset(toOffset);
     }
 
     /// Whether a replica that has compacted less may exceed `retention.bytes` from `offset` on, although this one

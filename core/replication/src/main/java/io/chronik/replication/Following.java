@@ -126,7 +126,7 @@ final class Following implements ReplicaRole {
         // This fetch can make it a member of the ISR, whose last batch a crash must not put in doubt.
         if (durable.endOffset() >= leaderHighWatermark) replica.log.confirmEnd();
         learnHighWatermark(durable);
-        leaderStart.adopt(leaderHighWatermark > durable.endOffset());
+        leaderStart.adopt();
         fetch(replica.log.view());
     }
 
@@ -212,7 +212,7 @@ final class Following implements ReplicaRole {
     private void onRecords(FetchResult.Records fetched) {
         disputedEnd = Optional.empty();
         // Before the append, which fails on the full disk that retention must free.
-        leaderStart.onReported(fetched.leaderStart());
+        leaderStart.onReported(fetched.leaderStart(), fetched.leaderRetainedBytes());
         if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
         purgeLimit = fetched.purgeLimit().orElse(purgeLimit);
         restartIfLeaderStartsAtEnd(fetched);
@@ -259,10 +259,10 @@ final class Following implements ReplicaRole {
 
     /// The leader has deleted all offsets of this log.
     private void restart(FetchResult.OutOfRange range, long ownEnd) {
-        leaderStart.onReported(range.leaderStart());
+        leaderStart.onReported(range.leaderStart(), range.leaderRetainedBytes());
         boolean isCommitted = replica.highWatermark() == range.leaderStart().offset()
                 && replica.assignment().uncleanEpoch() <= replica.highWatermarkEpoch();
-        if (leaderStart.permits(ownEnd, ownEnd < range.leaderEndOffset())) {
+        if (leaderStart.permits(ownEnd)) {
             replica.restartAt(range.leaderStart());
             range.producers().ifPresent(replica.log.tiering()::adoptProducers);
             syncThenFetch();

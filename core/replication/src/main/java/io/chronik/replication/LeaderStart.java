@@ -19,6 +19,9 @@ final class LeaderStart {
     private final ReplicaState replica;
     private final long patienceMs;
     private LogStart reported = LogStart.confirmed(0);
+    /// What the leader has behind its start offset.
+    private long retainedBytes;
+
     private long doubtedMs = NEVER;
     private long nextCheckMs = Long.MIN_VALUE;
     private boolean isDisputed;
@@ -30,8 +33,9 @@ final class LeaderStart {
         this.patienceMs = patienceMs;
     }
 
-    void onReported(LogStart start) {
+    void onReported(LogStart start, long leaderRetainedBytes) {
         reported = start;
+        retainedBytes = leaderRetainedBytes;
         isReported = true;
     }
 
@@ -48,10 +52,10 @@ final class LeaderStart {
     }
 
     /// Takes over as much as is justified, but nothing above the high watermark, which must stay within the log.
-    void adopt(boolean lags) {
+    void adopt() {
         long wanted = Math.min(reported.offset(), replica.deletableEndOffset());
         boolean deletes = wanted > replica.log.start().offset();
-        long offset = permits(wanted, lags) && deletes ? wanted : Math.min(wanted, reported.confirmedOffset());
+        long offset = permits(wanted) && deletes ? wanted : Math.min(wanted, reported.confirmedOffset());
         if (offset <= replica.log.start().confirmedOffset()) return;
         try {
             replica.log.advanceStartOffset(offset);
@@ -64,13 +68,13 @@ final class LeaderStart {
         }
     }
 
-    /// Whether the local records below `offset` may be deleted. `lags` if the leader is known to have more.
-    boolean permits(long offset, boolean lags) {
+    /// Whether the local records below `offset`, which is not above the leader's start, may be deleted.
+    boolean permits(long offset) {
         long nowMs = replica.lane.nowMs();
         long fromOffset = Math.max(replica.log.start().offset(), reported.confirmedOffset());
         if (replica.remote().isServed())
             fromOffset = Math.max(fromOffset, replica.remote().endOffset());
-        if (offset <= fromOffset || (nowMs >= nextCheckMs && haveExpired(fromOffset, offset, lags))) {
+        if (offset <= fromOffset || (nowMs >= nextCheckMs && haveExpired(fromOffset, offset))) {
             doubtedMs = NEVER;
             isDisputed = false;
             return true;
@@ -79,9 +83,11 @@ final class LeaderStart {
         return false;
     }
 
-    private boolean haveExpired(long fromOffset, long toOffset, boolean lags) {
+    private boolean haveExpired(long fromOffset, long toOffset) {
         try {
-            return replica.log.retention().expiredEndOffset(fromOffset, toOffset, lags, replica.wallClock.nowMs())
+            return replica.log
+                            .retention()
+                            .expiredEndOffset(fromOffset, toOffset, retainedBytes, replica.wallClock.nowMs())
                     == toOffset;
         } catch (LogFailure | LogDamaged checkedAgain) {
             return false;

@@ -145,6 +145,7 @@ class AbsentReplicaTest {
                     MemoryRecords.readableRecords(slice.copy()),
                     view.highWatermark(),
                     view.localStart(),
+                    0,
                     view.levelAfterRead(),
                     Optional.of(leader.partition.compaction().limitForFollowers())));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
@@ -96,6 +97,53 @@ class LeaderStartTest extends OneReplica {
         // Then
         assertThat(follower.view().startOffset()).isZero();
         assertThat(follower.view().dispute()).isEmpty();
+    }
+
+    @Test
+    void aLaggingFollowerAppliesItsOwnLimitToTheSizeOfItsLeader() {
+        follow(-1, 9L * BATCH_BYTES);
+
+        for (int i = 0; i < 2; i++) {
+            hearWhileLagging(9L * BATCH_BYTES - 1);
+            lane.advance(MAX_LAG_MS);
+        }
+        assertThat(partition.view().startOffset()).isZero();
+        assertThat(partition.view().dispute()).contains(new Dispute.Start(2));
+
+        hearWhileLagging(9L * BATCH_BYTES);
+        assertThat(partition.view().localStart()).isEqualTo(LogStart.confirmed(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "8, 0", "9, 20"})
+    void aFollowerBelowItsLeadersStartIsEmptiedOnlyIfTheLeaderRetainsEnough(long batches, long expected) {
+        follow(-1, 9L * BATCH_BYTES);
+
+        partition.onFetched(new FetchResult.OutOfRange(
+                peers.lastPoint().fetchId(), new LogStart(20, 0), batches * BATCH_BYTES, 30, Optional.empty()));
+
+        assertThat(partition.view().startOffset()).isEqualTo(expected);
+    }
+
+    @Test
+    void recordsBelowTheStartOffsetDoNotCountAsRetained() {
+        lead(-1, -1);
+        partition.roll();
+        partition.append(Batches.of(500, "v"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+
+        assertThat(partition.view().log().from(4).retainedBytes()).isEqualTo(BATCH_BYTES);
+    }
+
+    private void hearWhileLagging(long retainedBytes) {
+        partition.onFetched(new FetchResult.Records(
+                peers.lastPoint().fetchId(),
+                MemoryRecords.EMPTY,
+                11,
+                new LogStart(2, 0),
+                retainedBytes,
+                CompactionLevel.NONE,
+                Optional.empty()));
     }
 
     @Test

@@ -90,7 +90,8 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                             diverged.end().epoch(),
                             diverged.end().endOffset()));
                 case FollowerCheck.OutOfRange(var start, long end, var producers) ->
-                    asked.answer(new FetchResult.OutOfRange(point.fetchId(), start, end, producers));
+                    asked.answer(new FetchResult.OutOfRange(
+                            point.fetchId(), start, partition.view().log().retainedBytes(), end, producers));
                 case FollowerCheck.Rejected(Errors error) -> asked.answer(failed(point, error));
             }
         });
@@ -146,6 +147,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     MemoryRecords.readableRecords(slice.copy()),
                     view.highWatermark(),
                     view.localStart(),
+                    view.log().retainedBytes(),
                     view.levelAfterRead(),
                     Optional.of(partition.compaction().limitForFollowers())
                             .filter(_ -> point.settledOffset() != FetchPoint.NO_REPORT));
@@ -155,7 +157,11 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                         point.fetchId(), MemoryRecords.EMPTY, view.highWatermark(), view.localStart());
             }
             return new FetchResult.OutOfRange(
-                    point.fetchId(), view.localStart(), view.log().endOffset(), Optional.empty());
+                    point.fetchId(),
+                    view.localStart(),
+                    view.log().retainedBytes(),
+                    view.log().endOffset(),
+                    Optional.empty());
         } catch (LogFailure | LogDamaged | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.
             return failed(point, Errors.KAFKA_STORAGE_ERROR);

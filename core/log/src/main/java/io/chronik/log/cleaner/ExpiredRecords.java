@@ -8,8 +8,8 @@ import io.chronik.log.segment.SegmentInfo;
 /// How far retention could delete a log if a segment ended at every batch. Replicas roll their segments at
 /// different offsets, so this is what another replica's deletion is checked against. Reads the log's indexes.
 ///
-/// @param lags whether the partition has more records than `log`
-public record ExpiredRecords(LogView log, LogSettings settings, boolean lags, long nowMs) {
+/// @param keptElsewhereBytes what another replica has behind the offsets in question, since `log` may lag
+public record ExpiredRecords(LogView log, LogSettings settings, long keptElsewhereBytes, long nowMs) {
     /// At most `limitOffset`.
     public long endOffset(long limitOffset) {
         if (!settings.retention().enabled()) return Math.min(log.startOffset(), limitOffset);
@@ -37,7 +37,7 @@ public record ExpiredRecords(LogView log, LogSettings settings, boolean lags, lo
     private long bySize(long limitOffset) {
         long low = Math.min(log.startOffset(), limitOffset);
         if (settings.retention().bytes() < 0) return low;
-        if (lags || keepsEnough(limitOffset)) return limitOffset;
+        if (keptElsewhereBytes >= settings.retention().bytes() || keepsEnough(limitOffset)) return limitOffset;
         if (!keepsEnough(low)) return low;
         for (long high = limitOffset; high - low > 1; ) {
             long middle = (low + high) >>> 1;

@@ -87,6 +87,13 @@ public record LogState(
     }
 
     @Override
+    public long retainedBytes() {
+        long bytes = sizeBytes();
+        for (int i = 0; i < segments.size() && segments.get(i).baseOffset() < startOffset; i++) bytes -= endPosition(i);
+        return bytes;
+    }
+
+    @Override
     public int lastEpoch() {
         return epochs.lastEpoch();
     }

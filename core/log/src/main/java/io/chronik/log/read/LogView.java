@@ -40,6 +40,11 @@ public interface LogView {
     /// Bytes in all segments.
     long sizeBytes();
 
+    /// Bytes in the segments that have nothing below the start offset.
+    default long retainedBytes() {
+        return sizeBytes();
+    }
+
     /// The latest leader epoch, or -1 if there is none.
     int lastEpoch();
 

@@ -723,7 +723,7 @@ class SegmentRepairTest {
         for (long nowMs : List.of(1L, 2L, 3L))
             assertThat(own.log
                             .retention()
-                            .expiredEndOffset(0, 3, false, PLAIN.retention().ms() + nowMs))
+                            .expiredEndOffset(0, 3, 0, PLAIN.retention().ms() + nowMs))
                     .isEqualTo(nowMs == 1 ? 0 : nowMs);
     }
 

@@ -15,6 +15,7 @@ public sealed interface FetchResult {
     /// Complete batches from the fetch offset on, possibly none. The buffer is valid only during the call that
     /// delivers it.
     ///
+    /// @param leaderRetainedBytes what the leader has behind an unconfirmed start, or 0 if it has not said
     /// @param leaderLevel of the log that the batches were read from
     /// @param purgeLimit the response to a [FetchPoint#settledOffset()]
     record Records(
@@ -22,12 +23,13 @@ public sealed interface FetchResult {
             MemoryRecords records,
             long leaderHighWatermark,
             LogStart leaderStart,
+            long leaderRetainedBytes,
             CompactionLevel leaderLevel,
             Optional<PurgeLimit> purgeLimit)
             implements FetchResult {
         /// From a log that is not compacted.
         public Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart) {
-            this(fetchId, records, leaderHighWatermark, leaderStart, CompactionLevel.NONE, Optional.empty());
+            this(fetchId, records, leaderHighWatermark, leaderStart, 0, CompactionLevel.NONE, Optional.empty());
         }
     }
 
@@ -37,8 +39,19 @@ public sealed interface FetchResult {
 
     /// The fetch offset is outside the leader's log, [leaderStart, leaderEndOffset].
     /// `producers` is their state at that start offset, if the follower must restart its log there.
-    record OutOfRange(long fetchId, LogStart leaderStart, long leaderEndOffset, Optional<ProducerSnapshot> producers)
-            implements FetchResult {}
+    record OutOfRange(
+            long fetchId,
+            LogStart leaderStart,
+            long leaderRetainedBytes,
+            long leaderEndOffset,
+            Optional<ProducerSnapshot> producers)
+            implements FetchResult {
+        /// From a leader that has not said what it retains.
+        public OutOfRange(
+                long fetchId, LogStart leaderStart, long leaderEndOffset, Optional<ProducerSnapshot> producers) {
+            this(fetchId, leaderStart, 0, leaderEndOffset, producers);
+        }
+    }
 
     record Failed(long fetchId, Errors error) implements FetchResult {}
 }

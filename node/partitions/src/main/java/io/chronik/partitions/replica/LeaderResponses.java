@@ -20,7 +20,11 @@ final class LeaderResponses {
         Errors error = Errors.forCode(data.errorCode());
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
             return new FetchResult.OutOfRange(
-                    id, LogStartField.in(data), data.lastStableOffset(), ProducerStateField.in(data));
+                    id,
+                    LogStartField.in(data),
+                    LogStartField.retainedBytesIn(data),
+                    data.lastStableOffset(),
+                    ProducerStateField.in(data));
         }
         if (error != Errors.NONE) return new FetchResult.Failed(id, error);
         if (FetchResponse.isDivergingEpoch(data)) {
@@ -35,6 +39,7 @@ final class LeaderResponses {
                 records,
                 data.highWatermark(),
                 LogStartField.in(data),
+                LogStartField.retainedBytesIn(data),
                 CompactionFields.levelIn(data),
                 CompactionFields.limitIn(data));
     }

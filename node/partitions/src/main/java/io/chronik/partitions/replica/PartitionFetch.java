@@ -87,7 +87,9 @@ final class PartitionFetch {
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
             case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) ->
-                Optional.of(LogStartField.add(ProducerStateField.add(outOfRange(endOffset), producers), start));
+                Optional.of(LogStartField.addRetainedBytes(
+                        LogStartField.add(ProducerStateField.add(outOfRange(endOffset), producers), start),
+                        watched.partition().view()));
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };
     }
@@ -99,7 +101,8 @@ final class PartitionFetch {
         if (level.reachesBeyond(position.fetchOffset())) CompactionFields.add(response, level);
         if (position.settledOffset() != FetchPoint.NO_REPORT)
             CompactionFields.add(response, watched.partition().compaction().limitForFollowers());
-        return response.setPartitionIndex(watched.key().partition())
+        return LogStartField.addRetainedBytes(response, view)
+                .setPartitionIndex(watched.key().partition())
                 .setHighWatermark(view.highWatermark())
                 .setLastStableOffset(view.lastStableOffset())
                 .setRecords(MemoryRecords.EMPTY);

@@ -204,7 +204,7 @@ class AimedMutantsTest {
                         mutant(
                                 "a follower deletes on its leader's word",
                                 "LeaderStart",
-                                "permits(wanted, lags) && deletes",
+                                "permits(wanted) && deletes",
                                 "deletes"),
                         START,
                         "unexpiredRecordsAreKeptAndReportedUntilTheirDeletionIsConfirmed"),
@@ -212,8 +212,8 @@ class AimedMutantsTest {
                         mutant(
                                 "a follower restarts on its leader's word",
                                 "Following",
-                                "leaderStart.permits(ownEnd,",
-                                "leaderStart.permits(0,"),
+                                "leaderStart.permits(ownEnd)",
+                                "leaderStart.permits(0)"),
                         START,
                         "aLeaderThatHasDeletedEverythingEmptiesNoFollower"),
                 aimed(
@@ -224,6 +224,14 @@ class AimedMutantsTest {
                                 "highWatermark()"),
                         START,
                         "aFollowerWithTooShortARetentionKeepsWhatItsLeaderHas"),
+                aimed(
+                        mutant(
+                                "any size of the leader will do",
+                                "ExpiredRecords",
+                                "keptElsewhereBytes >= settings.retention().bytes()",
+                                "keptElsewhereBytes > 0"),
+                        START,
+                        "aLaggingFollowerAppliesItsOwnLimitToTheSizeOfItsLeader"),
                 aimed(
                         mutant("a new replica vouches for its start", "LeaderStart", " && deletes", ""),
                         START,
