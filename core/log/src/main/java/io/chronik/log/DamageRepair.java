@@ -163,11 +163,16 @@ public final class DamageRepair {
         boolean staysActive = done.source().equals(log.segments.last())
                 && done.left().isEmpty()
                 && swap.sizeBytes() == done.source().sizeBytes();
-        List<Path> old = log.segments.replace(sources, swap);
-        log.compaction().onRepaired(swap.cleaner());
-        if (staysActive) log.segments.unroll();
-        context.damage().onRewritten(done.source().baseOffset(), done.left());
-        log.extent.onRepaired(done);
+        List<Path> old;
+        synchronized (context.files().swapLock()) {
+            old = log.segments.replace(sources, swap);
+            log.compaction().onRepaired(swap.cleaner());
+            if (staysActive) log.segments.unroll();
+            context.damage().onRewritten(done.source().baseOffset(), done.left());
+            log.extent.onRepaired(done);
+            // Otherwise the producers are replayed first, which takes too long for a read to wait.
+            if (missed.isEmpty()) log.publish();
+        }
         swap.finish(context.files(), Optional.of(before), Optional.of(log.extent.epochs()));
         context.directory().sync(); // A truncation may follow, after which the swap must not be repeated.
         log.checkpoints.onSwapped(0);

@@ -160,9 +160,12 @@ public final class LogCompaction {
     private long replace(List<Segment> sources, CompactionSwap swap) throws IOException {
         Optional<LogCheckpoint> confirmation = log.confirmation();
         log.beforeSwap();
-        List<Path> old = log.segments.replace(sources, swap);
-        state = swap.cleaner();
-        log.publish();
+        List<Path> old;
+        synchronized (log.context.files().swapLock()) {
+            old = log.segments.replace(sources, swap);
+            state = swap.cleaner();
+            log.publish();
+        }
         // Writes a checkpoint with the new segments before it deletes the swap file.
         long durableEnd = confirmation.isPresent() ? log.extent.end() : swap.sourcesEndOffset();
         swap.finish(

@@ -40,8 +40,8 @@ final class LogOpener {
         IndexFiles indexFiles = new IndexFiles(services.disk(), directory);
         SegmentIndexes indexes = new SegmentIndexes(
                 services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
-        LogFiles files =
-                new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage, services.pacer());
+        LogFiles files = new LogFiles(
+                services.disk(), directory, services.openFiles(), indexes, damage, services.pacer(), new Object());
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);
         LogRecovery.Recovered recovered = recovery.run(

@@ -29,21 +29,27 @@ record DiskCheck(LogState state) {
         Segment segment = state.segments().get(index);
         if (from <= Math.max(segment.baseOffset(), state.startOffset()))
             state.files().indexes().verify(segment);
+        long bytes = 0;
+        long doneOffset = from;
         try (Disk.DiskFile file = open(segment);
                 BatchCursor cursor =
                         new BatchCursor(state.expected(index), state.files().damage(), source(segment, file))) {
             cursor.seek(from);
             cursor.expect(maxBytes);
-            long bytes = 0;
             while (cursor.nextFrom(from) && cursor.baseOffset() < limit) {
                 if (cursor.hole() == null) {
                     headers.onBatch(cursor.header(), 0);
                     bytes += cursor.nextPosition() - cursor.position();
+                    doneOffset = cursor.nextOffset();
                 }
                 if (bytes >= maxBytes || cursor.nextOffset() >= limit)
                     return new LogView.Verified(cursor.nextOffset(), bytes);
             }
             return new LogView.Verified(Math.min(limit, cursor.nextOffset()), bytes);
+        } catch (NoSuchFileException replacedMeanwhile) {
+            // A retry would pass the same headers again.
+            if (bytes == 0) throw replacedMeanwhile;
+            return new LogView.Verified(doneOffset, bytes);
         }
     }
 

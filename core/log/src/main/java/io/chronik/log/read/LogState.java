@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The last segment keeps growing after publication, so readers take its size and maximum timestamp from [Tail] and
 /// never from the segment. If a file is gone because of retention or compaction, the read is retried on the
-/// `latest` state. If the log was truncated meanwhile, a corrupt-looking read is not reported as damage.
+/// `latest` state, for which it waits during a swap. If the log was truncated meanwhile, a corrupt-looking read is not
+/// reported as damage.
 public record LogState(
         Supplier<LogState> latest,
         LogFiles files,
@@ -133,6 +134,8 @@ public record LogState(
     public void declareDamaged(long fromOffset, long toOffset) {
         try {
             new DiskCheck(this).declareDamaged(fromOffset, toOffset);
+        } catch (NoSuchFileException replacedMeanwhile) {
+            newer(replacedMeanwhile).declareDamaged(fromOffset, toOffset);
         } catch (IOException e) {
             throw LogFailure.of("position of offset " + fromOffset, e);
         }
@@ -247,6 +250,11 @@ public record LogState(
 
     private LogState newer(IOException missing) {
         LogState newer = latest.get();
+        if (newer.layout == layout) {
+            synchronized (files.swapLock()) {
+                newer = latest.get();
+            }
+        }
         if (newer.layout == layout) throw LogFailure.of("a segment is missing", missing);
         return newer;
     }

@@ -10,13 +10,16 @@ import java.io.IOException;
 
 /// The files of one log: its directory, its indexes, and the ranges that are known to be damaged. This is all that
 /// reads, recovery, checkpoints and compaction need to reach the disk. Thread-safe.
+///
+/// @param swapLock the log's lane holds it from replacing segments until it has published their successors
 public record LogFiles(
         Disk disk,
         PartitionDirectory directory,
         OpenFiles openFiles,
         SegmentIndexes indexes,
         DamagedRanges damage,
-        DiskPacer pacer) {
+        DiskPacer pacer,
+        Object swapLock) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.
     public SegmentFile segmentFile(long baseOffset) {
         return new SegmentFile(openFiles, directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));

@@ -2,7 +2,6 @@ package io.chronik.server.scrub;
 
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
-import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
@@ -123,13 +122,7 @@ public final class ReplicaComparison {
         if (!request.outvoted().isEmpty()) return Response.ABSTAINS;
         // A leader that its followers contradict may never learn the high watermark.
         long endOffset = view.leading() ? view.log().endOffset() : view.highWatermark();
-        List<Fingerprint> own;
-        try {
-            own = read(view.log(), request.fromOffset(), Math.min(request.toOffset(), endOffset));
-        } catch (LogFailure _) {
-            // Compaction may be replacing a file. This replica's own scrub reports a failure that lasts.
-            return Response.ABSTAINS;
-        }
+        List<Fingerprint> own = read(view.log(), request.fromOffset(), Math.min(request.toOffset(), endOffset));
         return Fingerprint.digest(own) == request.digest() ? new Response(true, List.of()) : new Response(false, own);
     }
 
