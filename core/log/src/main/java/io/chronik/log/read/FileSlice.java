@@ -1,14 +1,16 @@
 package io.chronik.log.read;
 
 import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 
 /// A range of a local segment file, which stays open until the slice is closed.
-record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosition, int sizeBytes)
+record FileSlice(LogState state, Segment segment, DiskFile file, long baseOffset, long filePosition, int sizeBytes)
         implements LogSlice {
     @Override
     public Optional<FileChannel> channel() {
@@ -30,7 +32,25 @@ record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosit
     @Override
     public FileSlice part(int from, int partBytes, long partOffset) {
         segment.file().retain();
-        return new FileSlice(segment, file, partOffset, filePosition + from, partBytes);
+        return new FileSlice(state, segment, file, partOffset, filePosition + from, partBytes);
+    }
+
+    @Override
+    public void verifyAgain() throws IOException {
+        int at = state.indexOf(segment.baseOffset());
+        // The index files may be gone, and the descriptor is all that is left of a deleted segment.
+        SegmentIndex index = state.files().indexes().inMemory(segment).orElse(null);
+        var expected =
+                new BatchCursor.Expected(segment, state.endPosition(at), state.nextOffset(at), index, state.epochs());
+        try (BatchCursor cursor = new BatchCursor(expected, state.files().damage(), file::read)) {
+            cursor.retryDamaged();
+            cursor.startAt((int) filePosition, baseOffset);
+            cursor.expect(sizeBytes);
+            while (cursor.nextPosition() < filePosition + sizeBytes) {
+                if (!cursor.next() || cursor.hole() != null)
+                    throw new IOException(file.path() + " changed during a read at position " + cursor.position());
+            }
+        }
     }
 
     @Override

@@ -56,6 +56,10 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
         return this;
     }
 
+    /// Verifies the batches once more, after their bytes were taken from the file. Throws if they are damaged now, so
+    /// that those bytes may have been wrong.
+    default void verifyAgain() throws IOException {}
+
     /// Copies the bytes to the heap.
     ByteBuffer copy() throws IOException;
 

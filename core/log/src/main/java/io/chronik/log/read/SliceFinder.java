@@ -83,7 +83,7 @@ final class SliceFinder {
     }
 
     private LogSlice slice(Disk.DiskFile file, long baseOffset, int start, int sizeBytes) {
-        FileSlice slice = new FileSlice(segment, file, baseOffset, start, sizeBytes);
+        FileSlice slice = new FileSlice(state, segment, file, baseOffset, start, sizeBytes);
         return file instanceof Tail tail ? new TailSlice(slice, tail) : slice;
     }
 

@@ -73,6 +73,11 @@ final class TailSlice implements LogSlice {
     }
 
     @Override
+    public void verifyAgain() throws IOException {
+        range.verifyAgain();
+    }
+
+    @Override
     public void close() {
         if (loan != null) loan.onReturned().run();
         range.close();

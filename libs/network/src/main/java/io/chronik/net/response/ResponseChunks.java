@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A response with many bytes of records, which is handed to the socket one chunk at a time as the peer reads. So a
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A chunk is one system call: a gathered write of copied and lent bytes, or a sendfile. Every slice is closed once,
 /// here or by the chunk that has taken it over.
+///
+/// While a peer is slow, verified pages can leave the page cache, and are read from the disk again. So a slice that is
+/// sent late is verified once more before the response goes on. A peer uses nothing of an incomplete response.
 final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
     /// The bytes that a chunk copies. They are still in the CPU cache when they are sent or encrypted.
     static final int COPIED_BYTES = 128 * 1024;
@@ -30,6 +34,8 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
     /// A smaller slice is cheaper to copy than to lend or to send with a system call of its own.
     private static final int LARGE_SLICE_BYTES = 16 * 1024;
 
+    private static final long LATE_NS = 1_000_000_000;
+
     /// The records that belong before the byte `index` of the other fields.
     record Insertion(int index, LogSlice slice) {}
 
@@ -37,39 +43,46 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
     private final Queue<Insertion> insertions;
     private final boolean zeroCopy;
     private final int sizeBytes;
-    /// How much of the first insertion has been copied.
+    private final LongSupplier clockNs;
+    private final long createdNs;
+    /// How much of the first insertion has been copied, or sent from its file.
     private int copiedBytes;
 
     /// Chunks hold parts of this buffer. It is replaced when it is full.
     private ByteBuf copies = Unpooled.EMPTY_BUFFER;
 
+    /// Whether the socket is still sending the first insertion from its file, and whether [#resume] is due after that.
+    private boolean isSending;
+
+    private boolean awaitsSending;
     private Runnable resume = () -> {};
     private int handedBytes;
     private boolean closed;
 
     /// Takes over `fields` and the slices. Without `zeroCopy`, all bytes are copied, as TLS needs them.
-    ResponseChunks(ByteBuf fields, Queue<Insertion> insertions, int sizeBytes, boolean zeroCopy) {
+    ResponseChunks(ByteBuf fields, Queue<Insertion> insertions, int sizeBytes, boolean zeroCopy, LongSupplier clockNs) {
+        this.clockNs = clockNs;
+        this.createdNs = clockNs.getAsLong();
         this.fields = fields;
         this.insertions = insertions;
         this.sizeBytes = sizeBytes;
         this.zeroCopy = zeroCopy;
     }
 
-    /// `resume` asks for the next chunk. It runs on any thread, when records that were evicted are in memory again.
+    /// `resume` asks for the next chunk. It runs on any thread, after [#readChunk] has returned null.
     void resumeWith(Runnable resume) {
         this.resume = resume;
     }
 
-    /// Null while the next records are being downloaded.
+    /// Null while the next records are being downloaded, or the last ones are being sent from their file.
     @Override
     public @Nullable Object readChunk(ByteBufAllocator allocator) throws IOException {
+        awaitsSending = isSending;
+        if (isSending) return null;
+        if (copiedBytes > 0 && copiedBytes == insertions.element().slice.sizeBytes()) endSlice();
         LogSlice slice = nextSlice();
         FileChannel file = slice == null ? null : fileToSend(slice);
-        if (slice != null && file != null) {
-            insertions.remove();
-            handedBytes += slice.sizeBytes();
-            return new SliceRegion(file, slice);
-        }
+        if (slice != null && file != null) return region(file, slice);
         if (!copies.isWritable()) {
             int capacity = bytesToCopy();
             ByteBuf full = copies;
@@ -87,6 +100,25 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
             chunk.release();
             throw failure;
         }
+    }
+
+    /// The last byte of the response is left to be copied.
+    private SliceRegion region(FileChannel file, LogSlice slice) {
+        copiedBytes = Math.min(slice.sizeBytes(), sizeBytes - handedBytes - 1);
+        handedBytes += copiedBytes;
+        isSending = true;
+        return new SliceRegion(file, slice.filePosition(), copiedBytes, () -> {
+            isSending = false;
+            if (closed) slice.close();
+            else if (awaitsSending) resume.run();
+        });
+    }
+
+    private void endSlice() throws IOException {
+        if (clockNs.getAsLong() - createdNs > LATE_NS)
+            insertions.element().slice.verifyAgain();
+        copiedBytes = 0;
+        insertions.remove().slice.close();
     }
 
     /// How much is likely to be copied next. One spare byte lets a chunk go on to a slice that ends the response.
@@ -154,8 +186,7 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
             copiedBytes += copies.writerIndex() - before;
         }
         if (copiedBytes < slice.sizeBytes()) return true;
-        copiedBytes = 0;
-        insertions.remove().slice.close();
+        endSlice();
         return true;
     }
 
@@ -204,6 +235,7 @@ final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
         closed = true;
         fields.release();
         copies.release();
+        if (isSending) insertions.remove(); // Its region closes it.
         while (!insertions.isEmpty()) insertions.remove().slice.close();
     }
 

@@ -90,7 +90,8 @@ public final class ResponseEncoder implements Writable {
             header.data().write(encoder, cache, header.headerVersion());
             response.data().write(encoder, cache, version);
             if (insertions != null)
-                return new Encoded(new ResponseChunks(buffer, insertions, frameBytes, zeroCopy), frameBytes);
+                return new Encoded(
+                        new ResponseChunks(buffer, insertions, frameBytes, zeroCopy, System::nanoTime), frameBytes);
         } catch (RuntimeException | Error e) {
             if (buffer != null) buffer.release();
             ResponseSlices.close(response);

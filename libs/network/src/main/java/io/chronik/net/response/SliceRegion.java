@@ -1,21 +1,20 @@
 package io.chronik.net.response;
 
-import io.chronik.log.read.LogSlice;
 import io.netty.channel.DefaultFileRegion;
 import java.nio.channels.FileChannel;
 
-/// Sends a slice of a segment file with sendfile. The slice is closed at the end, whether or not it was sent. The
-/// segment's channel belongs to the log and stays open.
+/// Sends a part of a segment file with sendfile. `onEnded` runs at the end, whether or not it was sent. The segment's
+/// channel belongs to the log and stays open.
 final class SliceRegion extends DefaultFileRegion {
-    private final LogSlice slice;
+    private final Runnable onEnded;
 
-    SliceRegion(FileChannel channel, LogSlice slice) {
-        super(channel, slice.filePosition(), slice.sizeBytes());
-        this.slice = slice;
+    SliceRegion(FileChannel channel, long position, int sizeBytes, Runnable onEnded) {
+        super(channel, position, sizeBytes);
+        this.onEnded = onEnded;
     }
 
     @Override
     protected void deallocate() {
-        slice.close();
+        onEnded.run();
     }
 }
