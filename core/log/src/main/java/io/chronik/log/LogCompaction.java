@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 /// is called on a background thread.
 ///
 /// A compaction covers only sealed segments that are fsynced and below the last stable offset, so their records and
-/// transaction outcomes are final. While it runs, retention or a truncation may still remove one of them.
-/// [#complete] therefore checks that the sources are still the first segments of the log, and discards the result
-/// otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
+/// transaction outcomes are final. Retention waits while it runs, but may remove one of them before that, and a
+/// truncation at any time. [#complete] therefore checks that the sources are still the first segments of the log, and
+/// discards the result otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
 public final class LogCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompaction.class);
 
@@ -65,6 +65,11 @@ public final class LogCompaction {
     /// Applies to the compactions that are prepared from now on.
     public void setLimit(PurgeLimit next) {
         limit = next;
+    }
+
+    /// Whether deleting a segment would discard work.
+    boolean hasStarted() {
+        return running != null && running.hasStarted();
     }
 
     /// Whether a compaction has output files.

@@ -47,7 +47,7 @@ public final class LogRetention {
 
     /// Deletes the segments that exceed time or size retention or are below the start offset, but never one with
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
-    /// freed.
+    /// freed, which are none while a compaction runs.
     public long deleteOldSegments(long highWatermark, long nowMs) {
         log.segments.rollWhenOld(log.settings(), nowMs);
         log.countIndex();
@@ -71,7 +71,8 @@ public final class LogRetention {
     }
 
     private long removeOldest(int count) {
-        if (count == 0) return 0;
+        // A compaction that takes longer than the time between two deletions could otherwise never finish.
+        if (count == 0 || log.compaction().hasStarted()) return 0;
         List<Segment> removed = log.segments.all().subList(0, count);
         if (count == log.segments.all().size()) log.segments.roll();
         // Otherwise the start offset moves, which writes it.

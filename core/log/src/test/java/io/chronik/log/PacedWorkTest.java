@@ -16,6 +16,8 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compaction, scrubs and reads of a log whose disk is slow.
 class PacedWorkTest {
@@ -62,6 +64,20 @@ class PacedWorkTest {
         assertThat(TestLogs.readAll(
                         new TestLogs(disk, Path.of("/data")).open(SETTINGS).view(), 0))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAnUrgentCompactionReadsOutOfTurn(boolean isUrgent) {
+        List<Operation> operations = new ArrayList<>();
+        disk.faults((operation, _) -> operations.add(operation));
+        Compaction compaction =
+                log.compaction().prepare(55, Long.MAX_VALUE, 3000).orElseThrow();
+
+        compaction.run(() -> isUrgent);
+
+        assertThat(operations.contains(Operation.PREFETCH)).isEqualTo(!isUrgent);
+        assertThat(log.compaction().complete(compaction)).isPositive();
     }
 
     @Test

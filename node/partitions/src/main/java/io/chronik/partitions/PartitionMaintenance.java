@@ -49,9 +49,8 @@ public final class PartitionMaintenance {
     /// The same for compaction.
     private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
-    /// The replicas that are being compacted, and whether a retention check waits for that. Deleting a segment would
-    /// discard the compaction, so that one which outlasts the check interval could never finish.
-    private final Map<Partition, Boolean> compacting = new ConcurrentHashMap<>();
+    /// Their logs delete no segment until the compaction has ended.
+    private final Map<Partition, RunningCompaction> compacting = new ConcurrentHashMap<>();
 
     /// One more round follows the last compacted topic, to clear what its holds have reported.
     private volatile boolean hadCompactedTopic;
@@ -146,7 +145,11 @@ public final class PartitionMaintenance {
     }
 
     private boolean defersRetention(Partition partition) {
-        return compacting.replace(partition, true) != null;
+        RunningCompaction running = compacting.get(partition);
+        if (running == null) return false;
+        running.onRetentionDeferred(partition.retentionReach().bySizeOffset()
+                > partition.view().log().startOffset());
+        return true;
     }
 
     /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
@@ -159,7 +162,8 @@ public final class PartitionMaintenance {
         }
     }
 
-    /// Applies retention to one partition, but keeps all records from `keptOffset` on.
+    /// Applies retention to one partition, but keeps all records from `keptOffset` on. During a compaction, the
+    /// files go only after it.
     public static void deleteOldSegments(Partition partition, long keptOffset) {
         onLane(partition, RETENTION_FAILED, () -> partition.deleteOldSegments(keptOffset));
     }
@@ -175,6 +179,13 @@ public final class PartitionMaintenance {
 
     /// Compacts the partitions that are due, one after the other.
     public void compact() {
+        boolean hasMore = true;
+        while (hasMore) hasMore = compactOnce();
+    }
+
+    /// Returns whether a log had more keys than one compaction can map.
+    private boolean compactOnce() {
+        boolean hasMore = false;
         hadCompactedTopic = hasCompactedTopic();
         preparing.keySet().retainAll(partitions);
         for (Partition partition : partitions) {
@@ -182,7 +193,9 @@ public final class PartitionMaintenance {
             try {
                 Optional<Compaction> due =
                         prepared.get(preparing.size() == 1 ? HOLDS_PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
-                if (preparing.remove(partition, prepared)) due.ifPresent(compaction -> compact(partition, compaction));
+                if (!preparing.remove(partition, prepared) || due.isEmpty()) continue;
+                compact(partition, due.get());
+                hasMore |= due.get().isPartial();
             } catch (TimeoutException holdsAreSlow) {
                 // The next round takes it up.
             } catch (ExecutionException e) {
@@ -190,9 +203,10 @@ public final class PartitionMaintenance {
                 throw new CompletionException(e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return;
+                return false;
             }
         }
+        return hasMore;
     }
 
     /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
@@ -213,22 +227,35 @@ public final class PartitionMaintenance {
     }
 
     private void compact(Partition partition, Compaction compaction) {
-        compacting.put(partition, false);
+        long startOffset = partition.view().log().startOffset();
+        RunningCompaction running = new RunningCompaction(compaction.sourceBytes(), this::compactedBytes);
+        compacting.put(partition, running);
+        Runnable afterwards = () -> {};
         try {
-            compaction.run();
-            Runnable afterwards = holds.beforeRemoval(
-                            partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
+            compaction.run(running::isUrgent);
+            afterwards = holds.beforeRemoval(partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
                     .join();
-            onLane(partition, "compaction failed", () -> {
-                partition.compaction().complete(compaction);
-                afterwards.run();
-            });
         } finally {
+            complete(partition, compaction, afterwards);
             onLane(partition, RETENTION_FAILED, () -> {
-                if (compacting.remove(partition, true)) expire(partition);
-                else compacting.remove(partition);
+                compacting.remove(partition, running);
+                if (running.isAwaited() || partition.view().log().startOffset() > startOffset) expire(partition);
             });
         }
+    }
+
+    private static void complete(Partition partition, Compaction compaction, Runnable afterwards) {
+        onLane(partition, "compaction failed", () -> {
+            partition.compaction().complete(compaction);
+            afterwards.run();
+        });
+    }
+
+    private long compactedBytes() {
+        return partitions.stream()
+                .filter(partition -> partition.compaction().isEnabled())
+                .mapToLong(partition -> partition.view().log().sizeBytes())
+                .sum();
     }
 
     /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -31,6 +32,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PartitionMaintenanceTest {
     private static final LogSettings COMPACT_AND_DELETE =
@@ -83,6 +86,49 @@ class PartitionMaintenanceTest {
             await().until(() -> partition.view().startOffset() > 0);
         }
         assertThat(failures).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void otherDeletionsDoNotDiscardACompactionAndFreeTheirFilesAfterIt(boolean onRequest) throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
+            // Given
+            Partition partition = withExpiredRecords(node.registry);
+            CompletableFuture<Void> deleted = new CompletableFuture<>();
+            node.registry.addHoldSource(new DuringCompaction(() -> {
+                if (onRequest) partition.lane().execute(() -> partition.deleteRecordsBefore(10));
+                else PartitionMaintenance.deleteOldSegments(partition, 4);
+                deleted.complete(null);
+            }));
+
+            // When
+            await().until(() -> {
+                node.registry.maintenance().compact();
+                return deleted.isDone();
+            });
+
+            // Then
+            await().until(() -> partition.view().log().cleanEndOffset() > 0);
+            if (onRequest) await().until(() -> partition.view().log().sizeBytes() < 1_500);
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void aCompactionBecomesUrgentWhenTheLogsOutgrowItOrASizeLimitWaits() {
+        AtomicLong compactedBytes = new AtomicLong(5_000);
+        RunningCompaction outgrown = new RunningCompaction(1_000, compactedBytes::get);
+        RunningCompaction awaited = new RunningCompaction(1_000_000, compactedBytes::get);
+        assertThat(outgrown.isUrgent()).isFalse();
+
+        compactedBytes.addAndGet(250);
+        awaited.onRetentionDeferred(false);
+        assertThat(outgrown.isUrgent() || awaited.isUrgent()).isFalse();
+
+        compactedBytes.incrementAndGet();
+        awaited.onRetentionDeferred(true);
+        assertThat(outgrown.isUrgent() && awaited.isUrgent()).isTrue();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,8 @@ public final class SegmentCompaction implements Compaction {
     private long cleanEndOffset;
     private boolean hasMappedDirty;
     private boolean hasLeftExpired;
+    private BooleanSupplier isUrgent = () -> false;
+    private volatile boolean hasStarted;
 
     /// Publishes the results from the background thread to the log's lane.
     private volatile @Nullable CleanerState after;
@@ -91,8 +94,24 @@ public final class SegmentCompaction implements Compaction {
         return hasLeftExpired;
     }
 
+    public boolean hasStarted() {
+        return hasStarted;
+    }
+
     @Override
-    public void run() {
+    public long sourceBytes() {
+        return sources.stream().mapToLong(Segment::sizeBytes).sum();
+    }
+
+    @Override
+    public boolean isPartial() {
+        return after != null && cleanEndOffset < sources.getLast().nextOffset();
+    }
+
+    @Override
+    public void run(BooleanSupplier urgency) {
+        hasStarted = true;
+        isUrgent = urgency;
         try {
             collectKeys();
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
@@ -190,7 +209,8 @@ public final class SegmentCompaction implements Compaction {
 
     /// Returns the position at which the next load begins.
     private long load(Segment source, long from) {
-        files.pacer().load(files.disk(), source.file().path(), from, from + LOAD_BYTES, source.sizeBytes());
+        if (files.pacer().isPacing() && !isUrgent.getAsBoolean())
+            files.pacer().load(files.disk(), source.file().path(), from, from + LOAD_BYTES, source.sizeBytes());
         return from + LOAD_BYTES;
     }
 
@@ -219,7 +239,7 @@ public final class SegmentCompaction implements Compaction {
                 filter.enter(source);
                 walk(source, batch -> {
                     output.add(isMapped(batch) ? filter.apply(batch) : batch);
-                    output.yieldToCommits();
+                    output.yieldToCommits(isUrgent);
                     return true;
                 });
             }

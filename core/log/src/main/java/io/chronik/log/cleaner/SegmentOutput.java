@@ -9,6 +9,7 @@ import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// A segment that is being written next to the log, for a [CompactionSwap]. Not thread-safe.
 public final class SegmentOutput implements AutoCloseable {
@@ -75,10 +76,11 @@ public final class SegmentOutput implements AutoCloseable {
         if (written - synced >= SYNC_BYTES) sync();
     }
 
-    /// For work that can wait. On a slow disk, it syncs what was added in small pieces, at the pace of bulk I/O.
-    void yieldToCommits() throws IOException {
+    /// For work that can wait. On a slow disk, it syncs what was added in small pieces, and at the pace of bulk I/O
+    /// unless it `isUrgent`.
+    void yieldToCommits(BooleanSupplier isUrgent) throws IOException {
         if (written - synced < PACED_SYNC_BYTES || !files.pacer().isPacing()) return;
-        files.pacer().awaitTurn(written - synced);
+        if (!isUrgent.getAsBoolean()) files.pacer().awaitTurn(written - synced);
         sync();
     }
 

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -272,6 +273,26 @@ class CompactionTest {
         assertThat(compact(2000 + 2 * DAY_MS)).as("a further compaction").isNegative();
         assertThat(tombstones()).isZero();
         assertThat(table(log.view())).isEqualTo(expected);
+    }
+
+    @Test
+    void aCompactionSaysWhetherItHasLeftKeysForTheNext() throws IOException {
+        log = logs.with(TestLogs.compacting(20))
+                .open(SETTINGS.withCompaction(
+                        new LogSettings.CompactionSettings(true, 0, Long.MAX_VALUE, 0.01, DAY_MS)));
+        for (int i = 0; i < 30; i++) put("key" + i, "value");
+        TestLogs.sync(log);
+        log.roll();
+        List<Boolean> partial = new ArrayList<>();
+
+        for (Compaction next;
+                (next = log.compaction().prepare(30, Long.MAX_VALUE, 3000).orElse(null)) != null; ) {
+            next.run();
+            log.compaction().complete(next);
+            partial.add(next.isPartial());
+        }
+
+        assertThat(partial).startsWith(true).endsWith(false);
     }
 
     @Test
