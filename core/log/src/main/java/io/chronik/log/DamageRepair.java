@@ -1,8 +1,11 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.file.SegmentFile;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.read.LogState;
 import io.chronik.log.repair.SegmentRepair;
@@ -10,12 +13,13 @@ import io.chronik.log.repair.WholeCopy;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the replacement
-/// crash-safe. Owned by the log's lane.
+/// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the
+/// replacement crash-safe. Owned by the log's lane.
 public final class DamageRepair {
     private final SegmentedLog log;
     private final Optional<DamagedRange> unconfirmed;
@@ -38,12 +42,42 @@ public final class DamageRepair {
         log.context.damage().repairWith(listener);
     }
 
-    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right after
-    /// opening, if another replica can supply the batch.
+    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right
+    /// after opening, if another replica can supply the batch.
     public void doubtUnconfirmedEnd() {
         if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != log.extent.end()) return;
         log.context.damage().report(unconfirmed.get());
         log.context.damage().afterProducerReplay(0);
+    }
+
+    /// Gives an unconfirmed last batch the base offset that closes its gap. It is for the only candidate, which
+    /// has confirmed any real gap before it joined the ISR, unless it was elected in `uncleanEpoch`. Call it right
+    /// after opening. Returns whether it has changed the file; the log must then be closed and opened again.
+    public boolean correctUnconfirmedEnd(int uncleanEpoch) {
+        DamagedRange last = unconfirmed.orElse(null);
+        if (last == null || last.toOffset() != log.extent.end() || log.view().lastEpoch() < uncleanEpoch) return false;
+        CleanerState cleaner = log.compaction().state();
+        // The checkpoint that confirmed the gap may be lost.
+        if (last.fromOffset() < cleaner.cleanEndOffset() || cleaner.level().reachesBeyond(last.fromOffset()))
+            return false;
+        try {
+            writeBaseOffset(log.segments.all().getLast().file(), last.fromPosition(), last.fromOffset());
+        } catch (IOException e) {
+            throw log.broken("correction of a base offset in " + log.id(), e);
+        }
+        // No checkpoint may describe what recovery has found.
+        var _ = log.broken(log.id().toString(), new IOException("the log must be opened again"));
+        return true;
+    }
+
+    private void writeBaseOffset(SegmentFile segment, int position, long baseOffset) throws IOException {
+        Disk.DiskFile file = segment.acquire();
+        try {
+            file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, baseOffset), position);
+            segment.sync(log.context.services().failure());
+        } finally {
+            segment.release();
+        }
     }
 
     /// Extends the log to `endOffset` with a damaged range, so that lost offsets are not assigned again. All of the

@@ -255,6 +255,10 @@ final class OfflineReplicas {
         });
     }
 
+    Optional<PartitionImage> assigned(TopicIdPartition id) {
+        return registry.assigned(id);
+    }
+
     /// No batch can have a later leader epoch than this.
     int leaderEpoch(TopicIdPartition id) {
         return registry.assigned(id).map(PartitionImage::leaderEpoch).orElse(Integer.MAX_VALUE);

@@ -7,10 +7,12 @@ import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.WallClock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
@@ -36,6 +38,7 @@ record ReplicaOpener(
     /// Empty if the replica is lost. `replacesFormer` means that a topic of the same name was deleted.
     Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer, RemoteLog remote) {
         PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
+        if (correctsLastOffset(log)) log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
         if (replacesFormer) log.admitFormerProducers();
         dropLastBatchIfImpossible(log);
         ReplicaLoss loss = ReplicaLoss.of(
@@ -90,6 +93,22 @@ record ReplicaOpener(
         }
         store.forgetHighWatermark(log.id());
         log.truncateTo(endOffset);
+        return true;
+    }
+
+    /// Without another replica, a gap before the last batch that nothing confirms is a damaged base offset. Returns
+    /// true, with the log closed, if there was one.
+    private boolean correctsLastOffset(PartitionLog log) {
+        PartitionImage state = offline.assigned(log.id()).orElse(null);
+        if (state == null || !state.candidates().equals(List.of(nodeId))) return false;
+        try {
+            if (!log.repair().correctUnconfirmedEnd(state.uncleanEpoch())) return false;
+        } finally {
+            if (log.isBroken()) log.close();
+        }
+        LOG.atWarn()
+                .addKeyValue("partition", log.id())
+                .log("corrected the damaged base offset of the log's last batch");
         return true;
     }
 

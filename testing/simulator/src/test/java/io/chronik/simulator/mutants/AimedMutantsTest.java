@@ -29,6 +29,14 @@ class AimedMutantsTest {
                         REPAIR,
                         "aSecondReadDoesNotBelieveAFlippedFirstEpoch"),
                 aimed(
+                        mutant(
+                                "a copied gap is closed",
+                                "DamageRepair",
+                                "cleaner.level().reachesBeyond(last.fromOffset())",
+                                "false"),
+                        "partitions.LastBaseOffsetTest",
+                        "aGapThatWasCopiedFromACompactedLogStays"),
+                aimed(
                         mutant("a gap ends a cut file", "SegmentRecovery", " && !isCut(segment, size)", ""),
                         REPAIR,
                         "aFlippedOffsetAtTheEndOfACutFileIsNotTakenForCompaction"),
