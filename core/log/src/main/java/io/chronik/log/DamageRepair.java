@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the
-/// replacement crash-safe. Owned by the log's lane.
+/// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the replacement
+/// crash-safe. Owned by the log's lane.
 public final class DamageRepair {
     private final SegmentedLog log;
     private final Optional<DamagedRange> unconfirmed;
@@ -42,12 +42,21 @@ public final class DamageRepair {
         log.context.damage().repairWith(listener);
     }
 
-    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right
-    /// after opening, if another replica can supply the batch.
+    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right after
+    /// opening, if another replica can supply the batch.
     public void doubtUnconfirmedEnd() {
         if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != log.extent.end()) return;
         log.context.damage().report(unconfirmed.get());
         log.context.damage().afterProducerReplay(0);
+    }
+
+    /// Has the other replicas confirm the leader epochs that recovery has read from batches; see
+    /// [LogView#hasUnconfirmedEpochs]. Call it right after opening, if there are other replicas.
+    public void doubtRecoveredEpochs() {
+        log.context
+                .files()
+                .unconfirmedEpochs()
+                .doubt(log.extent.epochs(), log.view().damaged());
     }
 
     /// Gives an unconfirmed last batch the base offset that closes its gap. It is for the only candidate, which

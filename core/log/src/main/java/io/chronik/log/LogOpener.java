@@ -8,6 +8,7 @@ import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.IndexFiles;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.SegmentIndexes;
+import io.chronik.log.segment.UnconfirmedEpochs;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -41,7 +42,14 @@ final class LogOpener {
         SegmentIndexes indexes = new SegmentIndexes(
                 services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
         LogFiles files = new LogFiles(
-                services.disk(), directory, services.openFiles(), indexes, damage, services.pacer(), new Object());
+                services.disk(),
+                directory,
+                services.openFiles(),
+                indexes,
+                damage,
+                new UnconfirmedEpochs(services.disk(), directory),
+                services.pacer(),
+                new Object());
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);
         LogRecovery.Recovered recovered = recovery.run(

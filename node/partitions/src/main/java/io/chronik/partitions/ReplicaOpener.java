@@ -39,6 +39,8 @@ record ReplicaOpener(
     Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer, RemoteLog remote) {
         PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
         if (correctsLastOffset(log)) log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
+        if (offline.assigned(id).filter(state -> state.replicas().size() > 1).isPresent())
+            log.repair().doubtRecoveredEpochs();
         if (replacesFormer) log.admitFormerProducers();
         dropLastBatchIfImpossible(log);
         ReplicaLoss loss = ReplicaLoss.of(

@@ -20,7 +20,9 @@ import io.chronik.partitions.api.cluster.ControllerHandlers;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.handover.Fitness;
 import io.chronik.partitions.lease.LeaseGate;
+import io.chronik.partitions.repair.EpochConfirmations;
 import io.chronik.partitions.repair.Repairs;
+import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.partitions.replica.IsrProposals;
 import io.chronik.partitions.replica.ReplicationMeter;
 import io.chronik.quorum.AppliedImage;
@@ -57,6 +59,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -302,6 +305,7 @@ public final class SimulatedNode {
         private final IsrProposals isrProposals;
         private final PartitionRegistry registry;
         private final Repairs repairs;
+        private final EpochConfirmations epochs;
         private final ClientApis clientApis;
         private final List<PeerWire> accepted = new ArrayList<>();
         private final Map<Integer, FollowerFetches> followers = new TreeMap<>();
@@ -371,9 +375,14 @@ public final class SimulatedNode {
                     process.quietLane(),
                     step -> process.afterUs(chance.between(0, 1_000), step),
                     SESSION_MS));
+            Executor readers = step -> process.afterUs(chance.between(0, 1_000), step);
+            var comparison = new ReplicaComparison(id, registry, peers, readers, SESSION_MS);
+            this.epochs = new EpochConfirmations(id, registry, comparison, readers);
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER,
-                    (_, other) -> new ProtocolExtensions(Map.of(Tags.PEER_REPAIR, repairs.handler())).orElse(other));
+                    (_, other) -> new ProtocolExtensions(Map.of(
+                                    Tags.PEER_REPAIR, repairs.handler(), Tags.PEER_COMPARISON, comparison::handle))
+                            .orElse(other));
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER, (_, other) -> fitness.extensions().orElse(other));
             registry.addLeadershipListener(new RestoredTransactions(
@@ -526,6 +535,8 @@ public final class SimulatedNode {
             process.every(150, registry.maintenance()::writeHighWatermarks);
             process.every(200, registry.maintenance()::deleteOldSegments);
             process.every(200, registry::checkForLostReplicas);
+            // Only there can an epoch be wrong, and comparisons add to the cost of a seed.
+            if (cluster.badMachine().exists()) process.every(200, epochs::check);
         }
 
         @Override

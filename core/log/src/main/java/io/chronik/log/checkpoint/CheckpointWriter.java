@@ -91,7 +91,8 @@ public final class CheckpointWriter {
             write(image, Sync.BEFORE_RENAME);
             return;
         }
-        if (!closedLogs.add(directory.topicId(), directory.partition(), closed(image))) {
+        if (files.unconfirmedEpochs().isPending()
+                || !closedLogs.add(directory.topicId(), directory.partition(), closed(image))) {
             write(image, Sync.LATER);
             return;
         }
@@ -128,6 +129,7 @@ public final class CheckpointWriter {
         writeGrowingIndex(image);
         if (image.producers.isPresent())
             image.producers.get().write(files.disk(), files.directory(), image.checkpoint.lastEpoch(), sync);
+        files.unconfirmedEpochs().store();
         OffsetCheckpoints.of(files).writeEpochs(image.epochs, image.checkpoint.recoveryPoint(), sync);
         image.checkpoint.write(files.disk(), files.directory(), sync);
     }

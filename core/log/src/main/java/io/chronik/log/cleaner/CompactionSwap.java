@@ -109,6 +109,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         OffsetCheckpoints offsetCheckpoints = OffsetCheckpoints.of(files);
         if (!cleaner.equals(CleanerState.NONE)) offsetCheckpoints.writeCleaner(cleaner);
         LogCheckpoint after = checkpointAfter(before);
+        files.unconfirmedEpochs().store();
         if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), after.recoveryPoint(), Sync.BEFORE_RENAME);
         else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));
         after.write(files.disk(), files.directory(), Sync.BEFORE_RENAME);

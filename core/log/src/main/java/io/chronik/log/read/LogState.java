@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The last segment keeps growing after publication, so readers take its size and maximum timestamp from [Tail] and
 /// never from the segment. If a file is gone because of retention or compaction, the read is retried on the
-/// `latest` state, for which it waits during a swap. If the log was truncated meanwhile, a corrupt-looking read is not
-/// reported as damage.
+/// `latest` state, for which it waits during a swap. If the log was truncated meanwhile, a corrupt-looking read is
+/// not reported as damage.
 public record LogState(
         Supplier<LogState> latest,
         LogFiles files,
@@ -138,6 +138,25 @@ public record LogState(
             newer(replacedMeanwhile).declareDamaged(fromOffset, toOffset);
         } catch (IOException e) {
             throw LogFailure.of("position of offset " + fromOffset, e);
+        }
+    }
+
+    @Override
+    public boolean hasUnconfirmedEpochs() {
+        return files.unconfirmedEpochs().isPending();
+    }
+
+    @Override
+    public List<Long> unconfirmedEpochStarts() {
+        return files.unconfirmedEpochs().starts(epochs);
+    }
+
+    @Override
+    public void confirmEpochs() {
+        try {
+            files.unconfirmedEpochs().confirm();
+        } catch (IOException e) {
+            throw LogFailure.of("confirmation of the leader epochs", e);
         }
     }
 

@@ -98,6 +98,19 @@ public interface LogView {
     /// different ones. Blocks.
     void declareDamaged(long fromOffset, long toOffset);
 
+    /// Whether some leader epochs are known only from batch headers, and wait for a comparison with other replicas.
+    default boolean hasUnconfirmedEpochs() {
+        return false;
+    }
+
+    /// Where those epochs begin. Only the batches on either side of such an offset can have a wrong one.
+    default List<Long> unconfirmedEpochStarts() {
+        return List.of();
+    }
+
+    /// That comparison has ended. Blocks.
+    default void confirmEpochs() {}
+
     /// Reads complete batches from one segment, starting with the batch that contains `fromOffset`. The slice ends
     /// before the first batch at or above `limitOffset`, and has at most `maxBytes`. If the first batch alone is
     /// larger, it is returned only with `atLeastOne`. The slice is empty at the end of the log. The caller must

@@ -12,6 +12,7 @@ import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.UnconfirmedEpochs;
 import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -101,6 +102,10 @@ final class CheckpointedState {
     /// True even if the file is corrupt.
     boolean hasCheckpointFile() {
         return names.contains(LogCheckpoint.FILE);
+    }
+
+    boolean hasUnconfirmedEpochs() {
+        return names.contains(UnconfirmedEpochs.FILE);
     }
 
     boolean wasCompacted() {

@@ -153,6 +153,7 @@ public final class LogRecovery {
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         StoredEpochs stored = known.epochs().orElse(new StoredEpochs(LeaderEpochHistory.EMPTY, startOffset));
         long epochsFrom = Math.max(startOffset, stored.endOffset());
+        files.unconfirmedEpochs().onRecovered(epochsFrom, endOffset, known.hasUnconfirmedEpochs());
         // An epoch that started at the end had no records then, and the later batches may be of an older epoch.
         Epochs epochs = new Epochs(stored.history().before(stored.endOffset()));
         long from = Math.min(producersFrom, epochsFrom);

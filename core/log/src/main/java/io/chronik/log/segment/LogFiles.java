@@ -18,6 +18,7 @@ public record LogFiles(
         OpenFiles openFiles,
         SegmentIndexes indexes,
         DamagedRanges damage,
+        UnconfirmedEpochs unconfirmedEpochs,
         DiskPacer pacer,
         Object swapLock) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.

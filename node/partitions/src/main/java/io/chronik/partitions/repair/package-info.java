@@ -3,6 +3,8 @@
 ///
 /// Start at [Repairs], which runs a [RepairRound] for each damaged replica. [RangeSearch] looks for a copy of some
 /// offsets, [RangeHandler] is the other replica's side, and [Sameness] decides whether its batches may be used.
+///
+/// [ReplicaComparison] finds wrong batches by a [BatchVote], for scrubs and for [EpochConfirmations].
 @NullMarked
 package io.chronik.partitions.repair;
 

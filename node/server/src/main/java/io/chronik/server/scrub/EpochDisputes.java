@@ -3,6 +3,7 @@ package io.chronik.server.scrub;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.fetch.Dispute;
@@ -42,7 +43,7 @@ final class EpochDisputes {
         PartitionView view = partition.view();
         try {
             if (view.dispute().orElse(null) instanceof Dispute.End(long offset))
-                comparison.settleEpochs(partition.id(), view, offset);
+                comparison.settleEpochs(partition.id(), view, offset).join();
         } catch (LogFailure | LogDamaged failure) {
             LOG.atWarn()
                     .addKeyValue("partition", partition.id())

@@ -6,6 +6,8 @@ import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.repair.Fingerprint;
+import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.protocol.scrub.ScrubStatus;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// Reads all replicas of this node once, step by step. One thread calls [#step], which blocks on the disk; any may
 /// read the progress.
 final class ScrubPass {
-    static final int STEP_BYTES = 1 << 20;
+    static final int STEP_BYTES = ReplicaComparison.STEP_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
     private static final int MAX_DISPUTES = 100;
@@ -158,7 +160,8 @@ final class ScrubPass {
             if (compares && BatchHeader.lastOffset(buffer, at) < view.highWatermark())
                 Fingerprint.of(buffer, at).ifPresent(committed::add);
         });
-        if (!committed.isEmpty()) onDisputed(id, comparison.compare(id, view, committed));
+        if (!committed.isEmpty())
+            onDisputed(id, comparison.compare(id, view, committed).join());
         offset = Math.max(offset + 1, step.nextOffset());
         return step.bytes();
     }

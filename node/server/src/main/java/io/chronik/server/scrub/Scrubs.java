@@ -8,7 +8,9 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.net.ClientRequest;
+import io.chronik.partitions.repair.EpochConfirmations;
 import io.chronik.partitions.repair.Repairs;
+import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 /// Connects the scrubber to a node. Nothing else of this package is loaded during a start.
 public final class Scrubs {
     private static final long CHECK_MS = 5_000;
+    private static final int COMPARISON_TIMEOUT_MS = 10_000;
 
     private Scrubs() {}
 
@@ -26,13 +29,15 @@ public final class Scrubs {
         Lazy<LocalScrubs> local =
                 new Lazy<>(() -> new LocalScrubs(cluster, scrubber(cluster, repairs, startNs), repairs));
         Lazy<EpochDisputes> disputes = new Lazy<>(() -> new EpochDisputes(cluster.replicas(), comparison(cluster)));
+        Lazy<EpochConfirmations> confirmations = new Lazy<>(() -> new EpochConfirmations(
+                cluster.nodeId(),
+                cluster.replicas(),
+                comparison(cluster),
+                node.lanes().pacedReaders()));
         Extensions.serve(cluster, Tags.SCRUB, () -> new ScrubService(cluster, local.get()));
         Extensions.servePeers(
                 cluster.apis(), Tags.SCRUB, request -> ScrubService.STATUS.respond(request, local.get()::handle));
-        servePaced(
-                cluster,
-                Tags.PEER_COMPARISON,
-                request -> ReplicaComparison.CALL.respond(request, comparison(cluster)::respond));
+        servePaced(cluster, Tags.PEER_COMPARISON, request -> comparison(cluster).handle(request));
         servePaced(
                 cluster,
                 Tags.PEER_LIVE_KEYS,
@@ -44,6 +49,7 @@ public final class Scrubs {
             if (!hasOpenedReplicas(cluster)) return;
             local.get().scrubber().startIfDue();
             disputes.get().settle();
+            confirmations.get().check();
         });
         node.lifecycle().onStop((AutoCloseable)
                 () -> local.ifBuilt().ifPresent(built -> built.scrubber().close()));
@@ -82,6 +88,11 @@ public final class Scrubs {
     }
 
     private static ReplicaComparison comparison(ClusterContext cluster) {
-        return new ReplicaComparison(cluster.nodeId(), cluster.replicas(), cluster.peers());
+        return new ReplicaComparison(
+                cluster.nodeId(),
+                cluster.replicas(),
+                cluster.peers(),
+                cluster.node().lanes().diskReaders(),
+                COMPARISON_TIMEOUT_MS);
     }
 }

@@ -37,6 +37,14 @@ class AimedMutantsTest {
                         "partitions.LastBaseOffsetTest",
                         "aGapThatWasCopiedFromACompactedLogStays"),
                 aimed(
+                        mutant(
+                                "a checkpoint confirms the epochs",
+                                "CheckpointWriter",
+                                "files.unconfirmedEpochs().store();",
+                                ""),
+                        "log.recovery.UnconfirmedEpochsTest",
+                        "storedEpochsStayInDoubtUntilTheyAreConfirmed checkpoint"),
+                aimed(
                         mutant("a gap ends a cut file", "SegmentRecovery", " && !isCut(segment, size)", ""),
                         REPAIR,
                         "aFlippedOffsetAtTheEndOfACutFileIsNotTakenForCompaction"),

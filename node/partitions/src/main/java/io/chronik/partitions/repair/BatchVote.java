@@ -1,4 +1,4 @@
-package io.chronik.server.scrub;
+package io.chronik.partitions.repair;
 
 import java.util.ArrayList;
 import java.util.Comparator;

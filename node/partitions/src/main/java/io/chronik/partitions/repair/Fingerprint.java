@@ -1,4 +1,4 @@
-package io.chronik.server.scrub;
+package io.chronik.partitions.repair;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
@@ -11,7 +11,7 @@ public record Fingerprint(long baseOffset, long endOffset, long hash) {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     /// Empty for a batch that compaction or a skip has changed, since replicas may differ in those.
-    static Optional<Fingerprint> of(ByteBuffer buffer, int at) {
+    public static Optional<Fingerprint> of(ByteBuffer buffer, int at) {
         long base = BatchHeader.baseOffset(buffer, at);
         long end = BatchHeader.lastOffset(buffer, at) + 1;
         if (BatchHeader.recordCount(buffer, at) != end - base

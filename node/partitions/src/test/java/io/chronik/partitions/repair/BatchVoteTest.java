@@ -1,4 +1,4 @@
-package io.chronik.server.scrub;
+package io.chronik.partitions.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
