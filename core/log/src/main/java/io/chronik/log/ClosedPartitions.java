@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,12 @@ public final class ClosedPartitions {
     /// Whether the partition is known to have had committed records.
     public boolean hadRecords(Uuid topicId, int partition) {
         return highWatermarks.of(topicId, partition) > 0;
+    }
+
+    /// Recovers the partition in memory, for a scrub.
+    public ClosedLogCheck check(TopicIdPartition id) {
+        return new ClosedLogCheck(
+                services, directory(id.topicId(), id.partition()), id, highWatermarks.of(id.topicId(), id.partition()));
     }
 
     /// Gives `partitions` of `formerId`, where they exist, to `topicId`. It is durable on return, because the commit

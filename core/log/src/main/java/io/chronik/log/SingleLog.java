@@ -35,13 +35,35 @@ public final class SingleLog {
             LogStoreOptions options,
             long nowMs,
             BackgroundExecutor background) {
+        return open(
+                disk,
+                directory,
+                id,
+                settings,
+                options,
+                nowMs,
+                background,
+                new IndexCache(options.indexCacheBytes()),
+                DiskPacer.none());
+    }
+
+    static SegmentedLog open(
+            Disk disk,
+            Path directory,
+            TopicIdPartition id,
+            LogSettings settings,
+            LogStoreOptions options,
+            long nowMs,
+            BackgroundExecutor background,
+            IndexCache indexes,
+            DiskPacer pacer) {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         try {
             LogServices services = new LogServices(
                     disk,
                     DiskSpace.all(disk, directory),
                     new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
-                    new IndexCache(options.indexCacheBytes()),
+                    indexes,
                     new DirectorySync(disk, directory.resolveSibling("")),
                     ClosedLogs.none(disk, directory),
                     background,
@@ -50,7 +72,7 @@ public final class SingleLog {
                     new CommitJournal(
                             disk, directory, options.withJournalHalfBytes(0), background, () -> 0, failure, _ -> {}),
                     Tails.none(disk, directory, background),
-                    DiskPacer.none(),
+                    pacer,
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);

@@ -5,6 +5,7 @@ import io.chronik.api.records.LocalReplicas;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.StoredPartition;
@@ -107,6 +108,11 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     /// Of the data directory. Throws `LogFailure` if the disk cannot be measured.
     public LogStore.Usage diskUsage() {
         return store.usage();
+    }
+
+    /// The directories without an open replica, such as those of the trash.
+    public ClosedPartitions closed() {
+        return store.closed();
     }
 
     public PartitionMaintenance maintenance() {

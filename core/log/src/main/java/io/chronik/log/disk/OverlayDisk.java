@@ -116,6 +116,21 @@ public final class OverlayDisk implements Disk {
     }
 
     @Override
+    public void dropCached(Path path, long from, long to) throws IOException {
+        if (base.exists(path)) base.dropCached(path, from, to);
+    }
+
+    @Override
+    public void prefetch(Path path, long from, long to) throws IOException {
+        base.prefetch(path, from, to);
+    }
+
+    @Override
+    public boolean isCached(Path path, long from, long to) {
+        return base.isCached(path, from, to);
+    }
+
+    @Override
     public void syncDirectory(Path directory) {}
 
     @Override

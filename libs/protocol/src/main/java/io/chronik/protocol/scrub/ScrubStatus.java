@@ -31,6 +31,7 @@ public record ScrubStatus(List<NodeScrub> nodes, List<Damage> damage, List<Integ
         public static final String REPAIRING = "repairing";
         public static final String NO_COPY = "no intact copy";
         public static final String DISPUTED = "replicas differ";
+        public static final String TRASHED = "in the trash";
 
         public String skipCommand() {
             return "chronik scrub skip " + (topic.startsWith("-") ? "-- " : "") + topic + " " + partition + " "

@@ -78,7 +78,11 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
                         range.fromOffset(),
                         Math.max(range.fromOffset(), range.toOffset() - 1),
                         range.noIntactCopy() ? Damage.NO_COPY : Damage.REPAIRING));
-        return Stream.concat(ranges, scrubber.recent().stream().flatMap(pass -> pass.disputes().stream()))
+        return Stream.concat(
+                        ranges,
+                        scrubber.recent().stream()
+                                .flatMap(pass ->
+                                        Stream.concat(pass.disputes().stream(), pass.trash().damage().stream())))
                 .distinct()
                 .sorted(Comparator.comparing(Damage::state)
                         .thenComparing(Damage::topic)
@@ -128,6 +132,8 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
                     case Damage.NO_COPY ->
                         " are damaged, and have no intact copy; to give them up, run `" + range.skipCommand() + "`";
                     case Damage.DISPUTED -> " differ between the replicas; compare them with `chronik log dump`";
+                    case Damage.TRASHED ->
+                        " are damaged in the trash; to repair them, run `chronik topic restore`, or else purge the topic";
                     default -> " are damaged, and are being repaired";
                 };
     }

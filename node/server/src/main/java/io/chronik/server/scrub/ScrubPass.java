@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads all replicas of this node once, step by step. One thread calls [#step], which blocks on the disk; any may
-/// read the progress.
+/// Reads all replicas of this node once, also those in the trash, step by step. One thread calls [#step], which
+/// blocks on the disk; any may read the progress.
 final class ScrubPass {
     static final int STEP_BYTES = ReplicaComparison.STEP_BYTES;
 
@@ -39,6 +39,7 @@ final class ScrubPass {
     private final PartitionRegistry registry;
     private final ReplicaComparison comparison;
     private final ReplicaKeys keys;
+    private final TrashScrub trash;
     private final NavigableMap<String, TopicIdPartition> remaining = new TreeMap<>();
     private final List<ScrubStatus.Damage> disputes = new CopyOnWriteArrayList<>();
     private final Set<TopicIdPartition> unreadable = ConcurrentHashMap.newKeySet();
@@ -54,7 +55,14 @@ final class ScrubPass {
 
     private int keysEpoch;
 
-    ScrubPass(int nodeId, PartitionRegistry registry, ReplicaComparison comparison, ReplicaKeys keys, ScrubState from) {
+    ScrubPass(
+            int nodeId,
+            PartitionRegistry registry,
+            ReplicaComparison comparison,
+            ReplicaKeys keys,
+            TrashScrub trash,
+            ScrubState from) {
+        this.trash = trash;
         this.keys = keys;
         this.nodeId = nodeId;
         this.registry = registry;
@@ -65,6 +73,10 @@ final class ScrubPass {
             if (name.compareTo(from.partition()) < 0)
                 doneBytes.addAndGet(partition.view().log().sizeBytes());
             else if (partition.view().log().endOffset() > 0) remaining.put(name, partition.id());
+        }
+        for (TopicIdPartition id : trash.replicas()) {
+            String name = PartitionDirectory.name(id.topicId(), id.partition());
+            if (name.compareTo(from.partition()) >= 0) remaining.put(name, id);
         }
         this.offset = remaining.containsKey(from.partition()) ? from.offset() : 0;
     }
@@ -91,8 +103,7 @@ final class ScrubPass {
             Partition partition = registry.find(id).orElse(null);
             if (partition == null && registry.isOffline(id))
                 throw LogFailure.of(id.toString(), new IOException("the replica is offline"));
-            if (partition == null) endOffset = 0;
-            else bytes = verify(id, partition.view());
+            bytes = partition == null ? verifyTrashed(id) : verify(id, partition.view());
             failures = 0;
         } catch (LogFailure | LogDamaged failure) {
             // Retention, compaction or a repair may have replaced a file meanwhile.
@@ -152,6 +163,14 @@ final class ScrubPass {
         }
     }
 
+    private long verifyTrashed(TopicIdPartition id) {
+        LogView.Verified step = trash.verify(id, offset, STEP_BYTES).orElse(null);
+        endOffset = step == null ? 0 : Long.MAX_VALUE;
+        if (step == null) return 0;
+        offset = Math.max(offset + 1, step.nextOffset());
+        return step.bytes();
+    }
+
     private long verify(TopicIdPartition id, PartitionView view) {
         endOffset = Math.min(endOffset, view.log().durableEndOffset());
         boolean compares = view.leading() && view.assignment().isr().size() > 1;
@@ -189,6 +208,10 @@ final class ScrubPass {
 
     List<ScrubStatus.Damage> disputes() {
         return List.copyOf(disputes);
+    }
+
+    TrashScrub trash() {
+        return trash;
     }
 
     long unreadableCount() {

@@ -7,6 +7,7 @@ import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.partitions.repair.EpochConfirmations;
 import io.chronik.partitions.repair.Repairs;
@@ -50,6 +51,7 @@ public final class Scrubs {
             local.get().scrubber().startIfDue();
             disputes.get().settle();
             confirmations.get().check();
+            local.get().scrubber().recent().forEach(pass -> pass.trash().repairRestored());
         });
         node.lifecycle().onStop((AutoCloseable)
                 () -> local.ifBuilt().ifPresent(built -> built.scrubber().close()));
@@ -66,7 +68,10 @@ public final class Scrubs {
     }
 
     private static boolean hasOpenedReplicas(ClusterContext cluster) {
-        return !cluster.replicas().all().isEmpty()
+        ClusterImage image = cluster.metadata().image();
+        boolean hasOnlyTrash =
+                image.topicsById().isEmpty() && !image.trash().topics().isEmpty();
+        return (hasOnlyTrash || !cluster.replicas().all().isEmpty())
                 && cluster.replicas().settled().isDone();
     }
 
@@ -80,7 +85,12 @@ public final class Scrubs {
                 cluster.replicas().wallClock()::nowMs,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
                 from -> new ScrubPass(
-                        cluster.nodeId(), cluster.replicas(), comparison(cluster), keys(cluster, repairs), from));
+                        cluster.nodeId(),
+                        cluster.replicas(),
+                        comparison(cluster),
+                        keys(cluster, repairs),
+                        new TrashScrub(cluster.nodeId(), cluster.replicas(), cluster.metadata()::image),
+                        from));
     }
 
     private static ReplicaKeys keys(ClusterContext cluster, Repairs repairs) {
