@@ -109,7 +109,7 @@ final class TrashScrub {
     /// Reads the damage of restored topics again, which starts its repair. Blocks.
     void repairRestored() {
         ClusterImage now = image.get();
-        for (Finding found : findings) {
+        for (Finding found : List.copyOf(findings)) {
             Partition partition = now.topic(now.trash().currentId(found.id.topicId()))
                     .flatMap(topic ->
                             registry.find(new TopicIdPartition(topic.id(), found.id.partition(), topic.name())))
