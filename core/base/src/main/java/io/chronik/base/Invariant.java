@@ -16,6 +16,11 @@ public final class Invariant {
         }
     }
 
+    /// For a message that takes work to build: `if (...) throw Invariant.violated(...)`.
+    public static Violation violated(String what) {
+        return new Violation(what);
+    }
+
     public static void check(boolean holds, String what) {
         if (!holds) throw new Violation(what);
     }

@@ -4,10 +4,13 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DescriptorWait;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.TailWriter;
+import io.chronik.log.sync.JournalState.Closed;
+import io.chronik.log.sync.JournalState.Creating;
+import io.chronik.log.sync.JournalState.NotCreated;
+import io.chronik.log.sync.JournalState.Ready;
+import io.chronik.log.sync.JournalState.Unavailable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +20,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,28 +33,26 @@ import org.slf4j.LoggerFactory;
 /// The file is preallocated with zeros and has two halves. Each group commit appends one [JournalRecord] to the
 /// active half, so a write never changes the file's size or block allocation. When the active half is full, or two
 /// seconds after its first record, the halves switch and a background thread fsyncs the segment files that the old
-/// half covers. With hundreds of busy logs, the halves grow once.
+/// half covers. If that is still in progress when the active half fills up, the syncer thread waits. With hundreds of
+/// busy logs, the halves grow once.
 ///
 /// ## Invariants
 ///
-/// - A half is overwritten only after all segment files that it covers are fsynced. If that is still in progress
-///   when the active half fills up, the syncer thread waits.
-/// - No write replaces the newest record or one that it needs, because a torn write leaves no newer one. A record
-///   that needs the other half leaves a page free behind it, for an empty record that does not.
+/// [JournalState] checks the journal's transitions, and [JournalFile] that no write replaces a record that may be
+/// needed. Besides:
+///
 /// - Covered segment files stay open until they are fsynced, because Linux reports a failed write-back reliably only
 ///   to a descriptor that was open at the time.
 /// - A record may be replayed until a later record declares it unnecessary (`neededFrom`). Replaying it over a
 ///   truncated or replaced file would bring old bytes back. A log must therefore call [#forget] before it
 ///   truncates, replaces or closes its files. That fsyncs the covered files and writes a *reset*: an empty record
 ///   after which nothing older is replayed.
-/// - Overlapped writes have ended before the halves switch and before any other record is written.
 /// - A failed write or fsync sets the directory's shared `failure`, and no group commit is journaled after that.
 ///
 /// ## Threads
 ///
 /// The monitor guards all state. The syncer thread holds it while it writes a record, and a partition's lane holds
-/// it during [#forget]. An overlapped write does not hold it. The background thread fsyncs the inactive half's files
-/// without it; while `syncing` is set, nobody changes that half.
+/// it during [#forget]. An overlapped write does not hold it, and nor does the background thread while it fsyncs.
 public final class CommitJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitJournal.class);
     public static final String FILE = "commit-journal";
@@ -83,53 +83,23 @@ public final class CommitJournal implements AutoCloseable {
     private final AtomicReference<Throwable> failure;
     private final Consumer<Throwable> onSyncFailed;
     private final SegmentSync segmentSync;
-    private final JournalHalf[] halves = {new JournalHalf(), new JournalHalf()};
+    private final int initialHalfBytes;
 
-    private State state = State.NOT_CREATED;
-    private Size size = Size.INITIAL;
-    private int halfBytes;
-    private volatile @Nullable DiskFile file;
-    private ByteBuffer buffer = ByteBuffer.allocate(0);
+    /// Changed only by [#become].
+    private volatile JournalState state;
 
-    /// The index of the half that is being written.
-    private int active;
-
-    /// How often the halves have switched.
-    private long turn;
-
-    /// Whether the segment files of the inactive half are being fsynced.
-    private boolean syncing;
-
+    private Growth growth = Growth.NOT_WANTED;
     private volatile JournalRecord.Format format = JournalRecord.Format.PAGES;
     private volatile boolean allowsOverlap;
-    private final JournalWrites writes;
 
     /// How many threads wait for the overlapped writes to end.
     private int awaitingCount;
 
-    private long session;
-    private long nextSequence;
-    private long resets;
-
-    /// The first record that the newest one needs.
-    private long declaredFrom;
-
-    private enum State {
-        NOT_CREATED,
-        BEING_CREATED,
-        READY,
-        /// The journal is closed or disabled, or its file could not be created.
-        NONE
-    }
-
-    private enum Size {
-        INITIAL,
+    private enum Growth {
+        NOT_WANTED,
         /// The file is extended after the next switch of halves.
-        WANTS_MORE,
-        /// The file is extended, and the larger halves are not in use yet.
-        EXTENDED,
-        /// The journal has grown, or could not.
-        FINAL
+        WANTED,
+        TRIED
     }
 
     /// `sessionIds` returns numbers that no other process start has used.
@@ -146,15 +116,18 @@ public final class CommitJournal implements AutoCloseable {
         this.disk = disk;
         this.dataDir = dataDir;
         this.space = new JournalSpace(disk, path());
-        this.writes = new JournalWrites(disk, path());
-        this.halfBytes = options.journalHalfBytes();
+        this.initialHalfBytes = options.journalHalfBytes();
         this.maxSegments = Math.max(1_000, options.maxOpenFiles() / 2);
         this.background = background;
         this.sessionIds = sessionIds;
         this.failure = failure;
         this.onSyncFailed = onSyncFailed;
         this.segmentSync = new SegmentSync(disk, dataDir, failure);
-        if (halfBytes == 0) state = State.NONE;
+        this.state = initialHalfBytes == 0 ? new Unavailable() : new NotCreated();
+    }
+
+    private void become(JournalState next) {
+        state = state.to(next);
     }
 
     // ---- Creating and opening ----
@@ -162,16 +135,20 @@ public final class CommitJournal implements AutoCloseable {
     /// Writes a reset after replay has made the previous process's records durable, so that they are never replayed
     /// again.
     public synchronized void forgetReplayed(JournalReplay.End end) throws IOException {
-        if (disk.exists(path())) open(end);
+        if (disk.exists(path())) open(end).map(Ready::new).ifPresent(this::become);
     }
 
     /// Whether records can be written. The first call starts creating the file in the background.
     public synchronized boolean isReady() {
-        if (state == State.NOT_CREATED) {
-            state = State.BEING_CREATED;
-            background.execute(this::create);
-        }
-        return state == State.READY;
+        return switch (state) {
+            case Ready _ -> true;
+            case Creating _, Unavailable _, Closed _ -> false;
+            case NotCreated _ -> {
+                become(new Creating());
+                background.execute(this::create);
+                yield state instanceof Ready;
+            }
+        };
     }
 
     /// From now on, records are padded only to the device's sectors. Earlier releases cannot replay those, so call
@@ -192,10 +169,11 @@ public final class CommitJournal implements AutoCloseable {
     private void create() {
         try {
             boolean found = disk.exists(path());
-            if (!found) space.create(2 * halfBytes);
+            if (!found) space.create(2 * initialHalfBytes);
             JournalReplay.End end = found ? JournalReplay.end(disk, path()) : JournalReplay.End.EMPTY;
             synchronized (this) {
-                if (state == State.BEING_CREATED) open(end);
+                if (state instanceof Creating)
+                    become(open(end).<JournalState>map(Ready::new).orElseGet(NotCreated::new));
             }
         } catch (IOException e) {
             LOG.atWarn()
@@ -203,27 +181,31 @@ public final class CommitJournal implements AutoCloseable {
                     .setCause(e)
                     .log("could not create the commit journal; segment files are fsynced directly");
             synchronized (this) {
-                state = State.NONE;
+                if (state instanceof Creating) become(new Unavailable());
             }
         }
     }
 
-    /// Opens the file and writes a reset with the next sequence number. A file of the wrong size is then deleted.
-    private void open(JournalReplay.End end) throws IOException {
-        nextSequence = end.lastSequence() + 1;
-        session = sessionIds.getAsLong();
-        file = disk.openUncached(path());
-        buffer = ByteBuffer.allocateDirect(2 * JournalRecord.PAGE_BYTES).alignedSlice(JournalRecord.PAGE_BYTES);
-        // The first page may hold records that are needed until there is a newer reset.
-        if (end.freePosition() > 0)
-            stopOnFailure(() -> placeAt(beginReset(), end.freePosition()).run());
-        writeReset();
-        state = State.READY;
-        if (disk.size(path()) == 2L * halfBytes) return;
-        closeFile();
+    /// Opens the file and writes a reset with the next sequence number. Empty if the file has the wrong size, and has
+    /// then been deleted.
+    private Optional<JournalFile> open(JournalReplay.End end) throws IOException {
+        // A disabled journal still needs room for the reset.
+        int halfBytes = Math.max(initialHalfBytes, JournalRecord.PAGE_BYTES);
+        JournalFile file = new JournalFile(disk, path(), halfBytes, sessionIds.getAsLong(), end.lastSequence() + 1);
+        try {
+            // The first page may hold records that are needed until there is a newer reset.
+            if (end.freePosition() > 0) stopOnFailure(() -> file.resetAt(format, end.freePosition()));
+            stopOnFailure(() -> file.reset(format));
+            if (disk.size(path()) == 2L * initialHalfBytes) return Optional.of(file);
+        } catch (IOException e) {
+            try (file) {
+                throw e;
+            }
+        }
+        file.close();
         disk.delete(path());
         disk.syncDirectory(dataDir);
-        state = halfBytes == 0 ? State.NONE : State.NOT_CREATED;
+        return Optional.empty();
     }
 
     // ---- Group commits ----
@@ -231,16 +213,17 @@ public final class CommitJournal implements AutoCloseable {
     /// Journals the tasks that can be journaled and returns the others, which the caller must fsync.
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
         long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), SyncTask.bytesOf(tasks));
-        if (recordBytes > MAX_RECORD_BYTES || tasks.size() > maxSegments || !makeRoom((int) recordBytes, tasks))
-            return tasks;
-        // Allocated here rather than in open(), where it would delay a restart after a crash.
-        if (recordBytes > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_RECORD_BYTES);
+        if (!(state instanceof Ready(JournalFile file))
+                || recordBytes > MAX_RECORD_BYTES
+                || tasks.size() > maxSegments
+                || !makeRoom(file, (int) recordBytes, tasks)) return tasks;
+        file.allocateFor(recordBytes);
         List<SyncTask> others = new ArrayList<>();
         List<SyncTask> taken = new ArrayList<>(tasks.size());
         List<JournalPart> parts = new ArrayList<>(tasks.size());
         for (SyncTask task : tasks) {
             Optional<JournalPart> part = task.journalPart();
-            if (part.isPresent() && keepOpen(part.get())) {
+            if (part.isPresent() && keepOpen(file.active(), part.get())) {
                 taken.add(task);
                 parts.add(part.get());
             } else {
@@ -248,35 +231,29 @@ public final class CommitJournal implements AutoCloseable {
             }
         }
         if (parts.isEmpty()) return others;
-        writeRecord(parts);
+        writeRecord(file, parts);
         for (SyncTask task : taken) task.onJournaled();
         return others;
     }
 
     /// Switches halves if a record of `recordBytes` does not fit. May wait, releasing the monitor. Returns false if
     /// the journal cannot take the record.
-    private boolean makeRoom(int recordBytes, List<SyncTask> tasks) throws IOException {
-        JournalHalf half = halves[active];
-        if (isFull(recordBytes, tasks) && state == State.READY) {
-            if (half.usedBytes > halfBytes / 2 && half.unsynced().size() > MANY_SEGMENTS) grow();
-            awaitSyncing();
-            if (state == State.READY && half == halves[active]) switchHalves();
+    private boolean makeRoom(JournalFile file, int recordBytes, List<SyncTask> tasks) throws IOException {
+        JournalHalf half = file.active();
+        if (isFull(file, recordBytes, tasks)) {
+            if (half.usedBytes > file.halfBytes() / 2 && half.unsynced().size() > MANY_SEGMENTS) grow();
+            if (!awaitIdle(file)) return false;
+            if (half == file.active()) switchHalves(file);
         }
-        return state == State.READY && fits(recordBytes);
+        return file.fits(recordBytes);
     }
 
-    private boolean isFull(int recordBytes, List<SyncTask> tasks) {
-        return !fits(recordBytes) || !halves[active].canCover(tasks, maxSegments);
-    }
-
-    private boolean fits(int recordBytes) {
-        int reservedBytes = halves[1 - active].unsynced().isEmpty() ? 0 : JournalRecord.PAGE_BYTES;
-        return halves[active].usedBytes + recordBytes + reservedBytes <= halfBytes;
+    private boolean isFull(JournalFile file, int recordBytes, List<SyncTask> tasks) {
+        return !file.fits(recordBytes) || !file.active().canCover(tasks, maxSegments);
     }
 
     /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
-    private boolean keepOpen(JournalPart part) throws IOException {
-        JournalHalf half = halves[active];
+    private boolean keepOpen(JournalHalf half, JournalPart part) throws IOException {
         if (half.covers(part)) return true;
         try {
             var _ = DescriptorWait.around(part.segment().file()::acquire);
@@ -284,16 +261,14 @@ public final class CommitJournal implements AutoCloseable {
             if (!part.segment().isDeleted()) throw e;
             return false;
         }
-        if (half.unsynced().isEmpty()) switchWhenOld(turn);
+        if (half.unsynced().isEmpty()) switchWhenOld(half);
         half.add(part);
         return true;
     }
 
-    private void writeRecord(List<JournalPart> parts) throws IOException {
-        stopOnFailure(() -> {
-            fill(buffer, format, parts);
-            place(buffer).run();
-        });
+    private void writeRecord(JournalFile file, List<JournalPart> parts) throws IOException {
+        checkNoFailure();
+        stopOnFailure(() -> file.append(format, parts).run());
     }
 
     private void stopOnFailure(SyncStrategy.Write write) throws IOException {
@@ -305,158 +280,117 @@ public final class CommitJournal implements AutoCloseable {
         }
     }
 
-    private void fill(ByteBuffer target, JournalRecord.Format as, List<JournalPart> parts) throws IOException {
+    private void checkNoFailure() throws IOException {
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
-        declaredFrom = neededFrom();
-        JournalRecord.begin(
-                target, as, session, nextSequence, declaredFrom, writes.unfinishedBefore(nextSequence), parts.size());
-        for (JournalPart part : parts) JournalRecord.add(target, part);
-        for (JournalPart part : parts) {
-            part.segment().file().read(part.from(), part.to(), target);
-            part.mark().onJournaled(resets);
-        }
     }
 
     /// Whether [#begin] can succeed. Of two fsyncs of one descriptor, only one learns of a failed write-back, so that
     /// needs direct I/O.
     boolean canOverlap() {
-        DiskFile open = file;
-        return allowsOverlap && open != null && open.isDirect();
+        return allowsOverlap && state instanceof Ready(JournalFile file) && file.isDirect();
     }
 
     /// Like [#sync], but leaves the write to the caller, who may begin further ones meanwhile. Empty if a task cannot
     /// be journaled, or the record is large or does not fit.
     synchronized Optional<SyncStrategy.Write> begin(List<SyncTask> tasks) throws IOException {
         long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), SyncTask.bytesOf(tasks));
-        if (state != State.READY
+        if (!(state instanceof Ready(JournalFile file))
                 || awaitingCount > 0
-                || !writes.canTake(nextSequence, recordBytes)
-                || isFull((int) recordBytes, tasks)) return Optional.empty();
+                || !file.canOverlap(recordBytes)
+                || isFull(file, (int) recordBytes, tasks)) return Optional.empty();
         List<JournalPart> parts = new ArrayList<>(tasks.size());
         for (SyncTask task : tasks) {
             JournalPart part = task.journalPart().orElse(null);
-            if (part == null || !keepOpen(part)) return Optional.empty();
+            if (part == null || !keepOpen(file.active(), part)) return Optional.empty();
             parts.add(part);
         }
-        long sequence = nextSequence;
-        ByteBuffer target = writes.bufferFor(sequence);
-        stopOnFailure(() -> fill(target, JournalRecord.Format.OVERLAPPED, parts));
-        SyncStrategy.Write write = place(target);
-        writes.onBegun(sequence);
+        JournalFile.Overlapped record = appendOverlapped(file, parts);
         tasks.forEach(SyncTask::onJournalWriteBegun);
         return Optional.of(() -> {
             try {
-                stopOnFailure(write);
+                stopOnFailure(record.write());
             } finally {
-                onEnded(sequence);
+                onWritten(file, record);
             }
         });
     }
 
-    private synchronized void onEnded(long sequence) {
-        writes.onEnded(sequence);
+    private JournalFile.Overlapped appendOverlapped(JournalFile file, List<JournalPart> parts) throws IOException {
+        checkNoFailure();
+        try {
+            return file.appendOverlapped(parts);
+        } catch (IOException | RuntimeException | Error e) {
+            failure.compareAndSet(null, e);
+            throw e;
+        }
+    }
+
+    private synchronized void onWritten(JournalFile file, JournalFile.Overlapped record) {
+        file.onWritten(record);
         notifyAll();
-    }
-
-    private long neededFrom() {
-        JournalHalf earlier = halves[1 - active];
-        return earlier.unsynced().isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
-    }
-
-    /// Gives the record in `filled` the next sequence number's place, and returns its write.
-    private SyncStrategy.Write place(ByteBuffer filled) throws IOException {
-        JournalHalf half = halves[active];
-        SyncStrategy.Write write = placeAt(filled, (long) active * halfBytes + half.usedBytes);
-        half.usedBytes += filled.limit();
-        return write;
-    }
-
-    private SyncStrategy.Write placeAt(ByteBuffer filled, long position) throws IOException {
-        DiskFile open = file;
-        if (open == null) throw new IOException("the commit journal is closed");
-        JournalRecord.finish(filled, open.alignmentBytes(), position);
-        nextSequence++;
-        return () -> {
-            open.write(filled, position);
-            open.sync();
-        };
     }
 
     // ---- Halves ----
 
-    private void switchWhenOld(long sinceTurn) {
+    private void switchWhenOld(JournalHalf half) {
         background.after(MAX_AGE_MS, () -> {
             try {
-                onOld(sinceTurn);
+                onOld(half);
             } catch (IOException | RuntimeException e) {
                 onSyncFailed.accept(e);
             }
         });
     }
 
-    private synchronized void onOld(long sinceTurn) throws IOException {
-        if (turn == sinceTurn) await(writes::areInProgress);
-        if (turn != sinceTurn || state != State.READY || failure.get() != null) return;
-        if (syncing) switchWhenOld(sinceTurn);
-        else switchHalves();
+    private synchronized void onOld(JournalHalf half) throws IOException {
+        if (!(state instanceof Ready(JournalFile file))) return;
+        if (half == file.active()) await(file::isWriting);
+        if (half != file.active() || state instanceof Closed || failure.get() != null) return;
+        if (file.isSyncing()) switchWhenOld(half);
+        else switchHalves(file);
     }
 
     /// Switches to the other half, and fsyncs the segment files of this one in the background.
-    private void switchHalves() throws IOException {
-        JournalHalf full = halves[active];
-        if (declaredFrom < full.neededFrom) writeRecord(List.of());
-        turn();
-        syncing = true;
-        int fileBytes = 2 * halfBytes;
-        boolean extend = size == Size.WANTS_MORE;
-        if (extend) size = Size.FINAL;
+    private void switchHalves(JournalFile file) throws IOException {
+        if (file.needsOtherHalf()) writeRecord(file, List.of());
+        JournalHalf full = file.switchHalves();
+        boolean extend = growth == Growth.WANTED;
+        if (extend) growth = Growth.TRIED;
         background.execute(() -> {
-            syncFiles(full);
-            if (extend) extend(fileBytes);
+            syncFiles(file, full);
+            if (extend) extend(file);
         });
     }
 
     /// Asks for larger halves, for the rest of this process's life.
     public synchronized void grow() {
-        if (size == Size.INITIAL) size = Size.WANTS_MORE;
+        if (growth == Growth.NOT_WANTED) growth = Growth.WANTED;
     }
 
-    private void extend(int fileBytes) {
+    private void extend(JournalFile file) {
+        int fileBytes = 2 * initialHalfBytes;
         try {
             if (failure.get() != null || !space.extend(fileBytes, GROWTH * fileBytes)) return;
             synchronized (this) {
-                size = Size.EXTENDED;
+                file.onExtended(GROWTH * fileBytes);
             }
         } catch (IOException e) {
             LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("could not enlarge the commit journal");
         }
     }
 
-    private void turn() {
-        active = 1 - active;
-        // The larger second half lies beyond both old ones, so it overwrites no record that is still needed.
-        if (active == 1 && size == Size.EXTENDED) {
-            halfBytes *= GROWTH;
-            size = Size.FINAL;
-        }
-        halves[active].usedBytes = 0;
-        halves[active].neededFrom = nextSequence;
-        turn++;
-    }
-
-    private void syncFiles(JournalHalf full) {
+    private void syncFiles(JournalFile file, JournalHalf full) {
+        boolean hasSucceeded = false;
         try {
-            segmentSync.sync(full.unsynced(), TailWriter.Pace.IN_PIECES);
-            synchronized (this) {
-                full.onFilesSynced();
-            }
+            stopOnFailure(() -> segmentSync.sync(full.unsynced(), TailWriter.Pace.IN_PIECES));
+            hasSucceeded = true;
         } catch (IOException | RuntimeException e) {
             onSyncFailed.accept(e);
         } finally {
             synchronized (this) {
-                syncing = false;
                 notifyAll();
+                file.onSyncEnded(hasSucceeded);
             }
         }
     }
@@ -474,10 +408,11 @@ public final class CommitJournal implements AutoCloseable {
         }
     }
 
-    private void awaitSyncing() throws IOException {
-        await(() -> syncing || writes.areInProgress());
-        Throwable earlier = failure.get();
-        if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
+    /// Waits for the other half's fsyncs and the overlapped writes. Returns false if the journal was closed meanwhile.
+    private boolean awaitIdle(JournalFile file) throws IOException {
+        await(() -> file.isSyncing() || file.isWriting());
+        checkNoFailure();
+        return state instanceof Ready;
     }
 
     // ---- Resets ----
@@ -486,29 +421,14 @@ public final class CommitJournal implements AutoCloseable {
     /// truncates, replaces or closes its files. Blocks on the disk if the log has been journaled since the last
     /// reset.
     public synchronized void forget(DurableMark mark) throws IOException {
-        if (state != State.READY || !mark.isJournaledAfter(resets)) return;
-        reset();
+        if (state instanceof Ready(JournalFile file) && file.mayReplay(mark)) reset(file);
     }
 
-    private void reset() throws IOException {
-        awaitSyncing();
-        if (state != State.READY) return;
-        segmentSync.sync(halves[active].unsynced(), TailWriter.Pace.AT_ONCE);
-        halves[active].onFilesSynced();
-        writeReset();
-    }
-
-    private void writeReset() throws IOException {
-        if (halves[active].usedBytes + JournalRecord.PAGE_BYTES > halfBytes) turn();
-        halves[active].neededFrom = nextSequence;
-        stopOnFailure(() -> place(beginReset()).run());
-        resets++;
-    }
-
-    private ByteBuffer beginReset() {
-        declaredFrom = nextSequence;
-        JournalRecord.begin(buffer, format, session, nextSequence, declaredFrom, 0, 0);
-        return buffer;
+    private void reset(JournalFile file) throws IOException {
+        if (!awaitIdle(file)) return;
+        segmentSync.sync(file.active().unsynced(), TailWriter.Pace.AT_ONCE);
+        file.active().onFilesSynced();
+        stopOnFailure(() -> file.reset(format));
     }
 
     /// Call after all logs are closed. Fsyncs the covered segment files and writes a reset. Sets `failure` if that
@@ -516,25 +436,25 @@ public final class CommitJournal implements AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
-            try {
-                if (state == State.READY && failure.get() == null) reset();
-                closeFile();
-            } catch (IOException e) {
-                failure.compareAndSet(null, e);
-                LOG.atError()
-                        .addKeyValue("directory", dataDir)
-                        .setCause(e)
-                        .log("could not close the commit journal; the next start replays it");
+            switch (state) {
+                case Ready(JournalFile file) -> close(file);
+                case NotCreated _, Creating _, Unavailable _, Closed _ -> {}
             }
-            state = State.NONE;
+            become(new Closed());
         }
         background.close();
         segmentSync.close();
     }
 
-    private void closeFile() throws IOException {
-        DiskFile open = file;
-        file = null;
-        if (open != null) open.close();
+    private void close(JournalFile file) {
+        try (file) {
+            if (failure.get() == null) reset(file);
+        } catch (IOException e) {
+            failure.compareAndSet(null, e);
+            LOG.atError()
+                    .addKeyValue("directory", dataDir)
+                    .setCause(e)
+                    .log("could not close the commit journal; the next start replays it");
+        }
     }
 }

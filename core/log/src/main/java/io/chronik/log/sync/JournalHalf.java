@@ -4,8 +4,11 @@ import io.chronik.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The state of one half of the [CommitJournal]. Guarded by the journal's monitor.
+/// One turn of a half of the [JournalFile]. Guarded by the journal's monitor.
 final class JournalHalf {
+    /// 0 or 1.
+    final int index;
+
     int usedBytes;
 
     /// The sequence number of the first record in this half that would have to be replayed.
@@ -14,6 +17,11 @@ final class JournalHalf {
     /// The segments that this half covers and that have not been fsynced since. Their files are kept open, because
     /// a failed write-back is reported to open descriptors.
     private List<Segment> unsynced = new ArrayList<>();
+
+    JournalHalf(int index, long neededFrom) {
+        this.index = index;
+        this.neededFrom = neededFrom;
+    }
 
     List<Segment> unsynced() {
         return unsynced;

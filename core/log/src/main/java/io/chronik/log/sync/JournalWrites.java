@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The overlapped writes of the [CommitJournal] that are in progress, and their buffers. Guarded by the journal's
+/// The overlapped writes of a [JournalFile] that are in progress, and their buffers. Guarded by the journal's
 /// monitor.
 final class JournalWrites {
     /// A larger record is limited by the disk's bandwidth, and gains nothing from overlapping.

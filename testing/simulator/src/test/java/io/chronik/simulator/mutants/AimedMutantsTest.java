@@ -419,7 +419,7 @@ class AimedMutantsTest {
         return List.of(
                 aimed(JournalMutants.NEEDED_HALF_IS_REUSED, torn, "theFirstWriteAfterASwitchOfHalvesLeavesNoGap"),
                 aimed(
-                        mutant("no page is kept for an empty record", "CommitJournal", " + reservedBytes <=", " <="),
+                        mutant("no page is kept for an empty record", "JournalFile", " + reservedBytes <=", " <="),
                         torn,
                         "aRecordThatNeedsTheOtherHalfLeavesTheLastPageFree"),
                 aimed(JournalMutants.START_OVERWRITES_FIRST_PAGE, torn, "theResetOfAStartBringsNoTruncatedRecordBack"));

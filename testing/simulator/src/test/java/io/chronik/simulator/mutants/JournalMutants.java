@@ -15,11 +15,15 @@ final class JournalMutants {
     static final Mutant OVERTAKEN_WRITE_IS_DAMAGE =
             mutant("an overtaken write is damage", "JournalReplay", " - newest.unfinished()", "");
     static final Mutant RESET_OVERTAKES_WRITE = mutant(
-            "a reset overtakes a write", "CommitJournal", "syncing || writes.areInProgress()", "syncing", 1_000_018L);
+            "a reset overtakes a write",
+            "CommitJournal",
+            "file.isSyncing() || file.isWriting()",
+            "file.isSyncing()",
+            1_000_018L);
     static final Mutant NEEDED_HALF_IS_REUSED = mutant(
             "a half that the newest record needs is reused",
-            "CommitJournal",
-            "declaredFrom < full.neededFrom",
+            "JournalFile",
+            "declaredFrom < active.neededFrom",
             "false",
             1_000_012L);
     static final Mutant START_OVERWRITES_FIRST_PAGE = mutant(
@@ -37,7 +41,7 @@ final class JournalMutants {
             mutant(
                     "old halves switch during a write",
                     "CommitJournal",
-                    "if (turn == sinceTurn) await(writes::areInProgress);",
+                    "if (half == file.active()) await(file::isWriting);",
                     "",
                     1_000_119L),
             mutant(
@@ -54,7 +58,7 @@ final class JournalMutants {
             mutant(
                     "a failed overlapped write stops nothing",
                     "CommitJournal",
-                    "stopOnFailure(write);",
-                    "write.run();",
+                    "stopOnFailure(record.write());",
+                    "record.write().run();",
                     1_000_011L));
 }

@@ -60,9 +60,9 @@ final class TailMutants {
                     8L),
             mutant(
                     "a record's checksum is for another position",
-                    "CommitJournal",
-                    "open.alignmentBytes(), position)",
-                    "open.alignmentBytes(), halves[active].usedBytes)",
+                    "JournalFile",
+                    "file.alignmentBytes(), position)",
+                    "file.alignmentBytes(), active.usedBytes)",
                     8L),
             mutant("an unread log drops unwritten bytes", "Tail", "Math.min(position, writtenTo)", "position"),
             mutant("a lent chunk is reused", "TailChunks", "users.decrementAndGet() == 0", "users.getAndSet(0) > 0"),
